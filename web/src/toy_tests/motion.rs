@@ -11,7 +11,6 @@ const FRAME_MS: i64 = 20;
 /// The first problem in each box. CI watches every third case, in one of the boxes.
 fn problems(cases: impl Iterator<Item = (String, Game)>) -> Vec<String> {
     let is_full = std::env::var_os("LAB_FULL").is_some();
-    let cases = cases.filter(|(_, game)| game.toy().picture.close_up.is_none());
     let cases = cases.flat_map(|case| [(case.clone(), DESKTOP), (case, PHONE)]).step_by(if is_full { 1 } else { 3 });
     let first_problem = |((name, mut game), size): ((String, Game), _)| {
         let mut film = Film::new(&game, size);
@@ -51,11 +50,13 @@ fn every_frame_is_true_after_a_crash() {
 
 #[test]
 fn a_picture_that_skips_a_hop_is_caught() {
-    let mut game = game("04");
-    let mut film = Film::new(&game, DESKTOP);
-    game.advance(1_500);
-    let problems = film.next(&game, 1_500.0);
-    assert!(problems.iter().any(|it| it.contains("before it has arrived")), "{problems:?}");
+    for scene in ["04", "07", "08"] {
+        let mut game = game(scene);
+        let mut film = Film::new(&game, DESKTOP);
+        game.advance(1_500);
+        let problems = film.next(&game, 1_500.0);
+        assert!(problems.iter().any(|it| it.contains("before it has arrived")), "{scene}: {problems:?}");
+    }
 }
 
 #[test]

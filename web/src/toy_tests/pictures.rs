@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use kafka_lab_picture::cluster::Health;
 use kafka_lab_picture::frame::picture::{Host, Instrument};
 use kafka_lab_play::toy::{Game, Place};
-use web_drawing::paint::shape::{Bounds, Role, collisions, grow, point, rect};
-use web_drawing::pictures::stage::layout::seen_texts;
+use web_drawing::paint::shape::{Bounds, Role, collisions, grow, rect};
+use web_drawing::pictures::toy::film::{picture_of, texts_of};
 use web_drawing::pictures::toy::{Slot, ToyPicture};
 
 use super::{FRAME_MS, games, play, turned};
@@ -18,21 +18,13 @@ const FULL_SIZE: [(f64, f64); 4] = [PHONE, (760.0, 410.0), (864.0, 520.0), DESKT
 /// A small phone, a phone on its side, and a figure on a phone.
 const SCALED: [(f64, f64); 3] = [(320.0, 312.0), (506.0, 340.0), (358.0, 310.0)];
 
-fn drawing(game: &Game, (width, height): (f64, f64)) -> ToyPicture {
-    let height = if game.toy().picture.close_up.is_some() { 96.0 } else { height };
-    ToyPicture::new(game.toy(), &game.frame(), (width, height))
-}
-
 fn problems(game: &Game, size: (f64, f64)) -> Vec<String> {
-    let ToyPicture { readout, stages, slots, scale, size, .. } = drawing(game, size);
+    let ToyPicture { readout, stages, slots, scale, size, .. } = picture_of(game, size);
     let least = if FULL_SIZE.iter().any(|it| it.0 == size.0) { 1.0 } else { 0.7 };
     let mut problems = Vec::from_iter((scale < least).then(|| format!("it is scaled to {scale:.2}")));
     let mut texts =
         Vec::from_iter(readout.iter().flat_map(|it| it.text_bounds().map(|(_, at)| (it.key.to_string(), at))));
-    for stage in &stages {
-        let place = |bounds: Bounds| bounds.scaled(stage.layout.fit.scale()).moved(point(stage.area.x, stage.area.y));
-        texts.extend(seen_texts(&stage.shapes, &stage.layout).into_iter().map(|(name, bounds)| (name, place(bounds))));
-    }
+    texts.extend(stages.iter().flat_map(texts_of));
     let texts = texts.into_iter().map(|(name, bounds)| (name, grow(bounds, -1.5)));
     let controls = slots.iter().filter(|(slot, _)| matches!(slot, Slot::Control(_) | Slot::Crash(_)));
     let things = Vec::from_iter(texts.chain(controls.map(|(slot, bounds)| (format!("{slot:?}"), *bounds))));
@@ -41,8 +33,9 @@ fn problems(game: &Game, size: (f64, f64)) -> Vec<String> {
         |it: &Bounds| it.x >= 0.0 && it.y >= 0.0 && it.right() <= whole.width && it.bottom() <= whole.height;
     problems.extend(things.iter().filter(|(_, it)| !is_inside(it)).map(|(name, _)| format!("{name} is cut off")));
     problems.extend(collisions(&things));
+    let wanted: usize = game.toy().controls.iter().map(|it| if it.world.is_some() { 1 } else { stages.len() }).sum();
     let placed = slots.iter().filter(|(slot, _)| matches!(slot, Slot::Control(_))).count();
-    problems.extend((placed != game.toy().controls.len()).then(|| "a control has no place".to_owned()));
+    problems.extend((placed != wanted).then(|| "a control has no place".to_owned()));
     for shapes in stages.iter().map(|stage| &stage.shapes).chain([&readout]) {
         let keys = BTreeSet::from_iter(shapes.iter().map(|shape| &shape.key));
         problems.extend((keys.len() < shapes.len()).then(|| "two shapes have one key".to_owned()));
@@ -89,7 +82,7 @@ fn a_toy_is_whole_with_any_dial_at_either_end() {
 
 /// The classes of a wire, or of one machine's body, its wires and its badge.
 fn look(game: &Game, place: Place) -> Vec<&'static str> {
-    let shapes = drawing(game, DESKTOP).stages.into_iter().flat_map(|stage| stage.shapes);
+    let shapes = picture_of(game, DESKTOP).stages.into_iter().flat_map(|stage| stage.shapes);
     let own = shapes.filter(|shape| match place {
         Place::Machine(id) => {
             let is_own_wire =
@@ -107,7 +100,7 @@ fn look(game: &Game, place: Place) -> Vec<&'static str> {
 fn every_machine_and_wire_can_be_broken_and_then_looks_it() {
     let mut states = Vec::new();
     for (name, start) in games().filter(|(_, game)| game.toy().picture.close_up.is_none()) {
-        let places = drawing(&start, DESKTOP).slots.into_iter().flat_map(|(slot, _)| match slot {
+        let places = picture_of(&start, DESKTOP).slots.into_iter().flat_map(|(slot, _)| match slot {
             Slot::Machine(id, link) => [Some(Place::Machine(id)), link.map(Place::Wire)],
             _ => [None, None],
         });

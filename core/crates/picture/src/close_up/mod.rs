@@ -115,8 +115,6 @@ pub struct CloseUp {
     /// Each replaces a client's status.
     pub marks: Vec<(Endpoint, String)>,
     pub wiring: Wiring,
-    /// Its clock goes on, as in a toy, and doesn't wait for a record to be shown on its way.
-    pub is_flowing: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -310,7 +308,6 @@ impl CloseUp {
             subject: None,
             mentions: Mentions::default(),
             marks: Vec::new(),
-            is_flowing: false,
         }
     }
 

@@ -31,7 +31,7 @@ pub(crate) use lanes::lane;
 pub use links::faulty_wires;
 pub use links::{Direction, Wire};
 pub use metadata::{MetadataCell, MetadataView};
-pub use of_world::{Window, of_newest, of_partition, of_world, on_stage};
+pub use of_world::{Window, flying_by_partition, of_newest, of_partition, of_world, on_stage};
 pub use space_time::{Ended, Line, Mark, Passed, SpaceTime, SpaceTimeWindow, chain};
 pub use standing::{Belief, Health, Membership, Standing};
 pub use terms::term_of_event;
@@ -329,4 +329,13 @@ pub struct FlyingMessage {
     pub is_refusal: bool,
     /// The records it carries, if any.
     pub records: Vec<PendingRecord>,
+}
+
+impl FlyingMessage {
+    /// Whether its link is cut in its direction.
+    #[must_use]
+    pub fn meets_cut(&self, wires: &[Wire]) -> bool {
+        let way = Link { from: self.id.from, to: self.id.to };
+        wires.iter().any(|wire| (wire.link == way && wire.there.cut) || (wire.link.back() == way && wire.back.cut))
+    }
 }

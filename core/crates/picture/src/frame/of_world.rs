@@ -10,7 +10,7 @@ use super::{
 use crate::bytes::Record;
 use crate::command::Schedule;
 use crate::format::readable;
-use crate::ids::{BrokerId, Endpoint, Offset, PartitionId, RecordId, TopicName};
+use crate::ids::{BrokerId, Endpoint, MessageId, Offset, PartitionId, RecordId, TopicName};
 use crate::narration;
 use crate::queries::is_down;
 use crate::records::OffsetCommit;
@@ -129,6 +129,23 @@ pub(super) fn travels(world: &World) -> Vec<&OnTheWay> {
     let mut travels = Vec::from_iter(world.network.on_the_way.values());
     travels.sort_by_key(|travel| travel.sent);
     travels
+}
+
+/// These messages, each once for every user's partition that it is about. Of a request or a fetch's response, only the
+/// parts with records count.
+#[must_use]
+pub fn flying_by_partition(world: &World, ids: &[MessageId]) -> Vec<FlyingMessage> {
+    let mut messages = Vec::new();
+    for travel in ids.iter().filter_map(|id| world.network.on_the_way.get(id)) {
+        for (partition, body) in travel.message.parts().filter(|(partition, _)| !partition.topic.is_internal()) {
+            let records = carried(body);
+            if !records.is_empty() || matches!(body, Body::ProduceResponse { .. }) {
+                let whole = flying(world.partition(partition), travel);
+                messages.push(FlyingMessage { lane: Some(partition), records, ..whole });
+            }
+        }
+    }
+    messages
 }
 
 /// What a message says of this partition, if it says anything of it.

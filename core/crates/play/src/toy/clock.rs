@@ -3,6 +3,7 @@
 use super::game::{Game, STEP_MS};
 use super::simulation::Simulation;
 use super::{Detail, Toy};
+use crate::frame::{FlyingMessage, flying_by_partition};
 use crate::ids::{Endpoint, MessageId, MessageKind};
 use crate::world::{Body, CLEANING_MS, Message, World};
 
@@ -17,10 +18,6 @@ pub(super) fn traffic(toy: &Toy, world: &World) -> Vec<MessageId> {
 }
 
 fn is_drawn(toy: &Toy, message: &Message) -> bool {
-    // A close-up only has requests on its wires if it has their replies too.
-    if toy.picture.close_up.is_some() && !toy.shows(Detail::Replies) {
-        return false;
-    }
     let is_replication = matches!((message.id.from, message.id.to), (Endpoint::Broker(_), Endpoint::Broker(_)));
     match message.id.kind {
         MessageKind::BrokerHeartbeat => return toy.shows(Detail::Heartbeats),
@@ -55,6 +52,12 @@ impl Simulation {
 }
 
 impl Game {
+    /// What travels in the close-up.
+    #[must_use]
+    pub fn traffic(&self) -> Vec<FlyingMessage> {
+        flying_by_partition(self.worlds[0].world(), &self.worlds[0].traffic)
+    }
+
     /// The simulated time in milliseconds, with the part of one that is owed.
     #[must_use]
     pub fn clock_ms(&self) -> f64 {

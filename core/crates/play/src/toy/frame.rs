@@ -62,11 +62,7 @@ impl Game {
         // The fences stand before the log that is written last.
         let partition = world.partitions().last().map(|view| view.id).filter(|_| kind == Kind::Fences);
         let focus = Focus { kind, partition, group: None };
-        CloseUp {
-            cast: self.cast.clone(),
-            is_flowing: true,
-            ..world.cluster.close_up_after(focus, world.window.events())
-        }
+        CloseUp { cast: self.cast.clone(), ..world.cluster.close_up_after(focus, world.window.events()) }
     }
 
     fn world_frame(&self, index: usize, world: &Simulation) -> WorldFrame {

@@ -182,8 +182,11 @@ pub enum Site {
     Writer,
     Logs,
     Readers,
-    /// The wire to the last follower.
+    /// The wire to the last follower, or a program's to its output.
     Link,
+    /// Whichever broker leads.
+    Leader,
+    Broker(u8),
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

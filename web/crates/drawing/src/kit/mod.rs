@@ -12,4 +12,5 @@ pub mod log;
 pub mod machine;
 pub mod mark;
 pub mod record;
+pub(crate) mod trip;
 pub mod wire;

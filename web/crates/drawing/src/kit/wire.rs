@@ -44,6 +44,13 @@ impl Route {
         self
     }
 
+    pub(crate) fn moved(mut self, by: Point) -> Route {
+        for at in self.points.iter_mut().chain(self.corners.iter_mut().flatten()) {
+            *at = *at + by;
+        }
+        self
+    }
+
     pub(crate) fn length(&self) -> f64 {
         self.points.windows(2).map(|pair| pair[0].distance(pair[1])).sum()
     }
@@ -146,6 +153,11 @@ impl Curve {
     pub(crate) fn at(self, t: f64) -> Point {
         let [a, b, c] = [0, 1, 2].map(|index| self.0[index].lerp(self.0[index + 1], t));
         a.lerp(b, t).lerp(b.lerp(c, t), t)
+    }
+
+    /// For what travels on it.
+    pub(crate) fn route(self) -> Route {
+        Route { corners: Vec::new(), points: (0..=16_u8).map(|step| self.at(f64::from(step) / 16.0)).collect() }
     }
 
     pub(crate) fn path(self) -> Path {

@@ -67,7 +67,7 @@ pub(super) fn dial(Dial { label, site, values, position, acts_on_release, turn }
 fn tone(site: Site) -> &'static str {
     match site {
         Site::Writer => "cv-producer",
-        Site::Logs => "cv-leading",
+        Site::Logs | Site::Leader | Site::Broker(_) => "cv-leading",
         Site::Readers => "cv-consumer",
         Site::Link => "high-watermark",
     }

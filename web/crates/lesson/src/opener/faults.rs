@@ -59,7 +59,7 @@ fn button(play: Play, target: Memo<Option<(Slot, Bounds)>>, selection: Selection
     placed("toy-slot", Memo::new(move |_| target.get().map(|(_, bounds)| bounds)), button.into_any())
 }
 
-pub(super) fn select(selection: Selection, target: Option<(Slot, Bounds)>) {
+fn select(selection: Selection, target: Option<(Slot, Bounds)>) {
     selection.set(target);
     if target.is_some() {
         focus_soon(MENU_BUTTON);
@@ -76,7 +76,7 @@ pub(super) fn menu(play: Play, selection: Selection) -> AnyView {
         focus(".toy-target[aria-expanded='true']");
         selection.set(None);
     };
-    on_leaving(".toy-menu, .toy-target, .toy .cluster-buttons", move || {
+    on_leaving(".toy-menu, .toy-target", move || {
         if selection.get_untracked().is_some() {
             selection.set(None);
         }

@@ -3,9 +3,11 @@
 
 use kafka_lab_model::ids::{PartitionId, Tick};
 use kafka_lab_picture::close_up::{Change, CountInput, Counts, Fate, StreamClock, Total, minutes};
+use kafka_lab_play::toy::Site;
 
 use super::drawing::{BAND, Drawing, MARGIN, PADDING, Status, around, owner};
 use super::tight::Tightness;
+use super::ways::{Client, Landing};
 use crate::kit::key_fill::hue_at;
 use crate::kit::machine::{self, Band, CHIP_HEIGHT, FOLDED, Icon, ROW_PADDING};
 use crate::kit::mark;
@@ -35,6 +37,7 @@ struct Row {
     /// Of its records.
     area: Bounds,
     pitch: f64,
+    records: usize,
     hidden: usize,
 }
 
@@ -54,7 +57,7 @@ impl Row {
 
     fn new(bounds: Bounds, area: Bounds, pitch_min: f64, records: usize) -> Row {
         let pitch = (area.width / records.max(1) as f64).max(pitch_min).min(56.0);
-        Row { bounds, area, pitch, hidden: records.saturating_sub((area.width / pitch + 0.01) as usize) }
+        Row { bounds, area, pitch, records, hidden: records.saturating_sub((area.width / pitch + 0.01) as usize) }
     }
 
     fn cell(self, index: usize) -> Option<Bounds> {
@@ -65,6 +68,11 @@ impl Row {
 
 fn band_width(name: &str) -> f64 {
     (width_px(name, TextStyle::Bold) + 2.0 * ROW_PADDING).ceil()
+}
+
+/// A toy has a control beside it.
+fn source_width(drawing: &Drawing) -> f64 {
+    (drawing.width - 2.0 * MARGIN).min(if drawing.is_flowing() { 130.0 } else { 260.0 })
 }
 
 struct Layout<'a> {
@@ -86,9 +94,10 @@ impl<'a> Layout<'a> {
         let inner = drawing.width - 2.0 * MARGIN;
         let (gap, channel) = if drawing.tightness >= Tightness::Folded { (12.0, 22.0) } else { (18.0, 30.0) };
         let channel = channel + (spare / 2.0).min(30.0);
-        let source = rect(MARGIN, 2.0, inner.min(260.0), BAND);
+        let source = rect(MARGIN, 2.0, source_width(drawing), BAND);
         let topic = rect(MARGIN, source.bottom() + gap, inner, HEADING + CELL_HEIGHT + PADDING);
         let height = HEADING + PANE_HEIGHT + counts.clock.map_or(PADDING, |_| CLOCK_HEIGHT);
+        let height = height + drawing.seat_height(Site::Readers, inner);
         let counter = rect(MARGIN, topic.bottom() + channel, inner, height);
         let panes = rect(counter.x + PADDING, counter.y + HEADING, inner - 2.0 * PADDING, PANE_HEIGHT);
         // The results, if there are any, share a line with the changelog.
@@ -110,10 +119,11 @@ impl<'a> Layout<'a> {
 
     fn with_rows(counts: &'a Counts, drawing: &Drawing, spare: f64) -> Self {
         let (inner, extra) = (drawing.width - 2.0 * MARGIN, (spare / 3.0).min(20.0).floor());
-        let source = rect(MARGIN, 1.0, inner.min(260.0), CHIP_HEIGHT);
+        let source = rect(MARGIN, 1.0, source_width(drawing), CHIP_HEIGHT);
         let topic = rect(MARGIN, source.bottom() + 8.0 + extra / 2.0, inner, 24.0 + 2.0 * INSET);
         let panes = rect(MARGIN + INSET, topic.bottom() + 22.0 + extra + BAND + GAP, inner - 2.0 * INSET, 63.0);
         let height = BAND + GAP + panes.height + counts.clock.map_or(INSET, |_| 35.0);
+        let height = height + drawing.seat_height(Site::Readers, inner);
         let counter = rect(MARGIN, panes.y - BAND - GAP, inner, height);
         let line = rect(MARGIN, counter.bottom() + 14.0 + extra, inner, 35.0 + 2.0 * INSET);
         let needed = |name: &str| band_width(name) + 2.0 * INSET + 2.0 + CELLS_MIN * PITCH_MIN;
@@ -195,7 +205,12 @@ pub(super) fn draw(counts: &Counts, mut drawing: Drawing, spare: f64) -> Drawing
         }
         let curve = Curve::vertical(point(52.0, source.bottom()), point(52.0, topic.y));
         drawing.add_curve("wire/writer", curve, "cv-producer", (owner(body), drawing.host()));
+        drawing.add_way(Client::AnyProducer, Some(counts.partition), curve.route(), None);
+        drawing.add_seats_beside(Site::Writer, source);
     }
+    add_ways(&mut drawing, &layout);
+    let foot = drawing.seat_height(Site::Readers, counter.width);
+    drawing.add_seats(Site::Readers, Bounds { y: counter.bottom() - foot, ..counter }, counter);
     counts.counter.iter().for_each(|body| drawing.add_body(body, counter, Status::Beside, ""));
     counts.totals.iter().for_each(|total| _ = add_total(&mut drawing, &layout, total));
     counts.clock.into_iter().for_each(|clock| _ = add_clock(&mut drawing, &layout, clock));
@@ -209,6 +224,17 @@ pub(super) fn draw(counts: &Counts, mut drawing: Drawing, spare: f64) -> Drawing
     }
 }
 
+/// In a toy, records come to the counter and go to its changelog on wires of their own.
+fn add_ways(drawing: &mut Drawing, Layout { counts, inputs, counter, changelog, .. }: &Layout<'_>) {
+    let Some(reader) = counts.counter.as_ref().and_then(owner).filter(|_| drawing.is_flowing()) else { return };
+    let down = |from: f64, to: f64| Curve::vertical(point(counter.x + 16.0, from), point(counter.x + 16.0, to));
+    let (reads, writes) = (down(inputs.bounds.bottom(), counter.y), down(counter.bottom(), changelog.bounds.y));
+    drawing.add_curve("wire/reads", reads, "cv-consumer", (Some(reader), drawing.host()));
+    drawing.add_way(Client::Node(reader), Some(counts.partition), reads.route(), None);
+    drawing.add_curve("wire/writes", writes, "cv-producer", (Some(reader), drawing.host()));
+    drawing.add_way(Client::AnyProducer, counts.changelog_partition, writes.route(), None);
+}
+
 fn add_topic(drawing: &mut Drawing, layout: &Layout<'_>, (name, partition): (&str, Option<PartitionId>), row: Row) {
     let (key, Row { bounds, area, hidden, .. }) = (format!("topic/{name}"), row);
     drawing.stand_for(&key, drawing.wiring.host(partition).or(drawing.host()));
@@ -220,6 +246,9 @@ fn add_topic(drawing: &mut Drawing, layout: &Layout<'_>, (name, partition): (&st
         drawing.add_machine(&key, bounds, ("cv-leading", Icon::Broker), [name, ""]);
     }
     drawing.add_track(name, area);
+    if let Some(slot) = row.cell(row.records) {
+        drawing.landings.push(Landing { partition, holder: None, log: area, slot });
+    }
     if hidden > 0 {
         let older = Shape::new(format!("older/{name}"), point(area.x - 2.0, area.center().y), "");
         drawing.add(older.path("M0 -4l-3 4l3 4", "cv-older"));
@@ -252,6 +281,7 @@ fn add_results(drawing: &mut Drawing, layout: &Layout<'_>) -> Option<()> {
     let curve = Curve::vertical(point(x, layout.counter.bottom()), point(x, row.bounds.y));
     let ends = (layout.counts.counter.as_ref().and_then(owner), drawing.wiring.host(*partition));
     drawing.add_curve("wire/results", curve, "cv-producer", ends);
+    drawing.add_way(Client::AnyProducer, Some(*partition), curve.route(), None);
     for (cell, it) in results.iter().enumerate().filter_map(|(index, it)| Some((row.cell(index)?, it))) {
         drawing.add_record_button(Some(*partition), it.offset, &format!("{} {}", it.label, it.value), cell);
         drawing.add_from(layout.pane(it.total).map(Bounds::center), total_record("result", it, cell));
@@ -368,7 +398,7 @@ fn add_clock(drawing: &mut Drawing, layout: &Layout<'_>, clock: StreamClock) -> 
     let half = width_px(&words, TextStyle::Small) / 2.0;
     let at = point(
         to.min(panes.x + room - half).max(panes.x + half),
-        layout.counter.bottom() - if layout.has_rows { 6.0 } else { 10.0 },
+        panes.bottom() + if layout.has_rows { 29.0 } else { 32.0 },
     );
     drawing.add(Shape::new("clock".into(), at, "").text(label(0.0, 0.0, words, "tone-warning loud").centred()));
     let idle = label(0.0, 0.0, idle?, "quiet").right_aligned();

@@ -1,15 +1,19 @@
 //! A close-up as shapes and buttons, and the parts that all kinds are drawn with.
 
+use std::sync::Arc;
+
 use kafka_lab_analysis::cast::Cast;
 use kafka_lab_analysis::mentions::Mentions;
 use kafka_lab_model::ids::{BrokerId, Endpoint, PartitionId};
 use kafka_lab_picture::close_up::{Body, CloseUp, Wiring};
 use kafka_lab_picture::cluster::{Entity, Health, Target, Tone};
 use kafka_lab_play::actions;
+use kafka_lab_play::toy::Toy;
 
 use super::faults::PlacedWire;
 use super::records::PlacedRecord;
 use super::tight::Tightness;
+use super::ways::{Landing, Way};
 use crate::host::Button;
 use crate::kit::machine::{self, Band, Icon, NAME_X, SPACE};
 use crate::kit::{button, log};
@@ -51,7 +55,10 @@ pub(super) struct Drawing {
     pub is_lesson: bool,
     /// A lesson lays a button over each process, if it has the room.
     pub has_slots: bool,
-    pub is_flowing: bool,
+    /// In a toy, traffic flows along the `ways`, and controls sit on the machines.
+    pub toy: Option<Arc<Toy>>,
+    pub ways: Vec<Way>,
+    pub landings: Vec<Landing>,
     pub tightness: Tightness,
     /// The height of the box, which is infinite if the box grows with the picture.
     pub room: f64,
@@ -74,7 +81,6 @@ impl Drawing {
         Drawing {
             width: size.x,
             room: size.y,
-            is_flowing: close_up.is_flowing,
             scale: 1.0,
             partition: Some(close_up.partition),
             wiring: close_up.wiring.clone(),
@@ -111,13 +117,10 @@ impl Drawing {
         if self.has_slots && width < NARROW { button::HEIGHT + 5.0 } else { 0.0 }
     }
 
+    /// Where traffic flows, what has arrived would be on its way too late, so it appears in place.
     pub(super) fn add_from(&mut self, origin: Option<Point>, shape: Shape) {
+        let origin = if self.is_flowing() { Some(shape.at) } else { origin };
         self.add(Shape { origin: origin.map(|at| Origin::Offset(at - shape.at)), ..shape });
-    }
-
-    /// For a record that has arrived. Where traffic flows, it would be on its way too late, so it appears in place.
-    pub(super) fn add_arrival(&mut self, origin: Option<Point>, shape: Shape) {
-        self.add_from(origin.filter(|_| !self.is_flowing), shape);
     }
 
     /// Adds a box that is no process of its own. Its note is left out if it doesn't fit.
@@ -219,6 +222,8 @@ impl Drawing {
         let areas = self.buttons.iter_mut().map(|it| &mut it.bounds).chain(&mut self.focus);
         let areas = areas.chain(self.records.iter_mut().map(|it| &mut it.bounds));
         areas.chain(self.machines.iter_mut().map(|it| &mut it.1)).for_each(|area| *area = area.moved(by));
+        self.ways = std::mem::take(&mut self.ways).into_iter().map(|way| way.moved(by)).collect();
+        self.landings.iter_mut().for_each(|landing| *landing = landing.moved(by));
         self.height += by.y;
     }
 

@@ -19,18 +19,25 @@ mod quorum;
 mod rebalance;
 mod records;
 mod route;
+mod seats;
 #[cfg(test)]
 mod tests;
 mod tiers;
 mod tight;
+mod toy;
 mod view;
+mod ways;
 mod zones;
 
 #[cfg(not(target_family = "wasm"))]
 pub use legibility::{assert_legible, lesson_picture, problems_in_box};
+pub use toy::toy_stage;
 pub use view::{CloseUpView, Press};
 
+use std::sync::Arc;
+
 use kafka_lab_picture::close_up::{CloseUp, Content};
+use kafka_lab_play::toy::Toy;
 
 use self::drawing::Drawing;
 use self::tight::Tightness;
@@ -43,7 +50,7 @@ const WIDTH_MAX: f64 = 900.0;
 
 /// `spare` is height that the picture may use beyond what it needs.
 fn draw(close_up: &CloseUp, blank: Drawing, spare: f64) -> Drawing {
-    let writer = close_up.writer.as_ref().filter(|_| blank.is_lesson);
+    let writer = close_up.writer.as_ref().filter(|_| blank.is_lesson || blank.is_flowing());
     let drawing = match &close_up.content {
         Content::Queue(queue) => queue::draw(queue, writer, blank, spare),
         Content::Tiers(tiers) => tiers::draw(tiers, writer, blank, spare),
@@ -56,44 +63,77 @@ fn draw(close_up: &CloseUp, blank: Drawing, spare: f64) -> Drawing {
         Content::Fences(fences) => fences::draw(fences, blank),
         Content::Counts(counts) => counts::draw(counts, blank, spare),
     };
-    let drawing = drawing.with_faults();
+    let drawing = drawing.with_other_seats().with_faults();
     if drawing.is_lesson { drawing.with_subject() } else { drawing }
 }
 
-/// The richest layout that fits the box, starting at `richest`, in the middle of the box. If none fits, the tightest
-/// scrolls. A full layout is enlarged as far as it fits, and none is ever scaled down.
-fn fit(close_up: &CloseUp, (width_px, height_px): (f64, Option<f64>), is_lesson: bool, richest: Tightness) -> Drawing {
-    let width_px = width_px.max(WIDTH_MIN);
-    let draw = |tightness, room: Point, spare| {
-        draw(close_up, Drawing::blank(close_up, point(room.x.min(WIDTH_MAX), room.y), tightness, is_lesson), spare)
-    };
-    let Some(height_px) = height_px else {
-        return draw(Tightness::Full, point(width_px, f64::INFINITY), 0.0).centred(point(width_px, 0.0));
-    };
-    let size = point(width_px, height_px);
-    let mut natural = draw(richest, size, 0.0);
-    for tightness in Tightness::ALL.into_iter().filter(|it| *it > richest) {
-        if natural.height > height_px {
-            natural = draw(tightness, size, 0.0);
-        }
+/// How a close-up fills its box.
+#[derive(Clone, Copy, Debug)]
+pub struct Fit {
+    tightness: Tightness,
+    scale: f64,
+    /// The height that it may use beyond what it needs.
+    spare: f64,
+}
+
+/// A close-up that is to be drawn in a box.
+#[derive(Clone, Copy)]
+struct Boxed<'a> {
+    close_up: &'a CloseUp,
+    /// The box. Its height is infinite if it grows with the picture.
+    size: Point,
+    is_lesson: bool,
+    toy: Option<&'a Arc<Toy>>,
+}
+
+impl Boxed<'_> {
+    fn room(self, scale: f64) -> Point {
+        point(self.size.x / scale + if scale > 1.0 { 0.001 } else { 0.0 }, self.size.y / scale)
     }
-    let tightness = natural.tightness;
-    let wide =
-        if let Content::Fences(it) = &close_up.content { fences::width_wanted(it) } else { queue::ONE_ROW_WIDTH };
-    let narrowest = if width_px >= queue::ONE_ROW_WIDTH { wide } else { 400.0 };
-    let largest =
-        if tightness == Tightness::Full { (width_px / narrowest).min(height_px / natural.height) } else { 1.0 };
-    let room_at = |scale: f64| point(width_px / scale + 0.001, height_px / scale);
-    // An enlarged picture is laid out narrower, which can make it higher.
-    let scales = (11..=(largest * 10.0) as u16).rev().map(|tenths| f64::from(tenths) / 10.0);
-    let mut enlarged = scales.map(|scale| (scale, draw(tightness, room_at(scale), 0.0).height));
-    let (scale, height) =
-        enlarged.find(|(scale, height)| height * scale <= height_px + 0.001).unwrap_or((1.0, natural.height));
-    let room = room_at(scale);
-    let drawing = draw(tightness, room, (room.y - height).max(0.0));
+
+    fn draw(self, Fit { tightness, scale, spare }: Fit) -> Drawing {
+        let room = self.room(scale);
+        let blank = Drawing::blank(self.close_up, point(room.x.min(WIDTH_MAX), room.y), tightness, self.is_lesson);
+        Drawing { scale, ..draw(self.close_up, Drawing { toy: self.toy.cloned(), ..blank }, spare) }
+    }
+
+    /// The richest layout that fits the box, starting at `richest`. If none fits, the tightest scrolls. A full layout is
+    /// enlarged as far as it fits, and none is ever scaled down.
+    fn fit(self, richest: Tightness) -> Fit {
+        let Point { x: width_px, y: height_px } = self.size;
+        let natural_at = |tightness, scale| self.draw(Fit { tightness, scale, spare: 0.0 }).height;
+        let (mut tightness, mut natural) = (richest, natural_at(richest, 1.0));
+        for tighter in Tightness::ALL.into_iter().filter(|it| *it > richest) {
+            if natural > height_px {
+                (tightness, natural) = (tighter, natural_at(tighter, 1.0));
+            }
+        }
+        let narrowest = match &self.close_up.content {
+            _ if width_px < queue::ONE_ROW_WIDTH => 400.0,
+            Content::Fences(fences) => fences::width_wanted(fences),
+            _ => queue::ONE_ROW_WIDTH,
+        };
+        let largest = if tightness == Tightness::Full { (width_px / narrowest).min(height_px / natural) } else { 1.0 };
+        // An enlarged picture is laid out narrower, which can make it higher.
+        let scales = (11..=(largest * 10.0) as u16).rev().map(|tenths| f64::from(tenths) / 10.0);
+        let mut enlarged = scales.map(|scale| (scale, natural_at(tightness, scale)));
+        let (scale, height) =
+            enlarged.find(|(scale, height)| height * scale <= height_px + 0.001).unwrap_or((1.0, natural));
+        Fit { tightness, scale, spare: (height_px / scale - height).max(0.0) }
+    }
+}
+
+/// The picture in the middle of its box.
+fn fit(close_up: &CloseUp, (width_px, height_px): (f64, Option<f64>), is_lesson: bool, richest: Tightness) -> Drawing {
+    let size = point(width_px.max(WIDTH_MIN), height_px.unwrap_or(f64::INFINITY));
+    let boxed = Boxed { close_up, size, is_lesson, toy: None };
+    if height_px.is_none() {
+        return boxed.draw(Fit { tightness: Tightness::Full, scale: 1.0, spare: 0.0 }).centred(point(size.x, 0.0));
+    }
+    let fit = boxed.fit(richest);
     // Two pictures side by side differ in height, and must still start level.
-    let is_level = !is_lesson && narrowest < queue::ONE_ROW_WIDTH;
-    Drawing { scale, ..drawing.centred(point(width_px / scale, if is_level { 0.0 } else { room.y })) }
+    let is_level = !is_lesson && size.x < queue::ONE_ROW_WIDTH;
+    boxed.draw(fit).centred(point(size.x / fit.scale, if is_level { 0.0 } else { size.y / fit.scale }))
 }
 
 /// The picture as SVG, for a box of this width and, if it has one, height.

@@ -5,9 +5,11 @@ use std::f64::consts::TAU;
 use kafka_lab_analysis::cast::Cast;
 use kafka_lab_picture::close_up::{Body, Job, JobState, QUEUE_SLOTS, Queue, Timer, Worker};
 use kafka_lab_picture::cluster::{Entity, Target, abbreviate};
+use kafka_lab_play::toy::Site;
 
 use super::drawing::{BAND, Drawing, MARGIN, PADDING, STATUS, Status, around, owner, shorten};
 use super::tight::{self, Tightness};
+use super::ways::{Client, Landing};
 use crate::kit::key_fill;
 use crate::kit::machine::{CHIP_HEIGHT, ROW_BAND};
 use crate::kit::mark::meter;
@@ -46,8 +48,9 @@ pub(super) fn draw(queue: &Queue, writer: Option<&Body>, mut drawing: Drawing, s
         let height = add_workers(&mut drawing, queue, &log, log.bounds.bottom() + gap) + 2.0;
         let indent = writer.map_or(0.0, |_| inner * 0.34);
         if let Some(writer) = writer {
-            drawing.add_chip(writer, Bounds { width: indent, ..line }, false);
-            add_writers_wire(&mut drawing, writer, [line.bottom(), log.bounds.y]);
+            let chip = Bounds { width: indent, ..line };
+            drawing.add_chip(writer, chip, false);
+            add_writers_wire(&mut drawing, writer, chip, log.bounds);
         }
         add_counters(&mut drawing, queue, Bounds { x: line.x + indent, width: inner - indent, ..line });
         return Drawing { focus: Some(log.bounds), height, ..drawing };
@@ -60,14 +63,17 @@ pub(super) fn draw(queue: &Queue, writer: Option<&Body>, mut drawing: Drawing, s
     let bottom = add_workers(&mut drawing, queue, &log, top) + (spare / 4.0).min(14.0);
     add_counters(&mut drawing, queue, rect(MARGIN, bottom + 4.0, inner, CHIP_HEIGHT));
     if let Some(writer) = writer {
-        drawing.add_body(writer, rect(MARGIN, MARGIN, 270.0, BAND), Status::Beside, "");
-        add_writers_wire(&mut drawing, writer, [MARGIN + BAND, log.bounds.y]);
+        let band = rect(MARGIN, MARGIN, if drawing.is_flowing() { 190.0 } else { 270.0 }, BAND);
+        drawing.add_body(writer, band, Status::Beside, "");
+        add_writers_wire(&mut drawing, writer, band, log.bounds);
     }
-    Drawing { focus: Some(log.bounds), height: bottom + 34.0, ..drawing }
+    Drawing { focus: Some(log.bounds), height: bottom + if drawing.is_flowing() { 2.0 } else { 34.0 }, ..drawing }
 }
 
-fn add_writers_wire(drawing: &mut Drawing, writer: &Body, [top, bottom]: [f64; 2]) {
-    let curve = Curve::vertical(point(52.0, top), point(52.0, bottom));
+fn add_writers_wire(drawing: &mut Drawing, writer: &Body, band: Bounds, log: Bounds) {
+    let curve = Curve::vertical(point(52.0, band.bottom()), point(52.0, log.y));
+    drawing.add_way(Client::AnyProducer, drawing.partition, curve.route(), None);
+    drawing.add_seats_beside(Site::Writer, band);
     drawing.add_curve("wire/writer", curve, "cv-producer", (owner(writer), drawing.host()));
 }
 
@@ -114,6 +120,8 @@ fn add_log(drawing: &mut Drawing, queue: &Queue, top: f64, [columns, rows]: [usi
     }
     let partition = if let Target::Entity(Entity::Partition(id)) = queue.log.target { Some(id) } else { None };
     let (jobs, limit) = (visible_jobs(queue, rows * columns), queue.limits.map_or(0, |it| it.delivery_count_limit));
+    let slot = cell(jobs.len().min(rows * columns - 1));
+    drawing.landings.push(Landing { partition, holder: None, log: Bounds { y: slot.y, ..log }, slot });
     for (index, job) in jobs.iter().enumerate() {
         let is_before_gap = match jobs.get(index + 1) {
             Some(next) => next.offset > job.offset + 1,
@@ -224,14 +232,17 @@ fn add_workers(drawing: &mut Drawing, queue: &Queue, log: &Log, top: f64) -> f64
     let body_px = if pitch - GAP >= WIDE_WORKER { 60.0 } else { STATUS + 56.0 };
     let height = if has_rows { ROW_HEIGHT } else { BAND + body_px + drawing.foot(pitch - GAP) };
     let group = rect(left, top, width, HEADING + rows as f64 * (height + GAP));
+    let seats = drawing.seat_height(Site::Readers, width);
+    let (foot, group) = (Bounds { y: group.bottom(), ..group }, Bounds { height: group.height + seats, ..group });
+    drawing.add_seats(Site::Readers, foot, group);
     queue.group.iter().for_each(|body| drawing.add_body(body, group, Status::Beside, ""));
     // Under a narrow record, the wire's port would touch the words of its sign.
     let x = if drawing.tightness >= Tightness::Folded { group.center().x } else { left + 19.0 };
-    drawing.add(tight::wire(
-        "wire/group",
-        Curve::vertical(point(x, log.bounds.bottom()), point(x, top)),
-        "cv-consumer",
-    ));
+    let curve = Curve::vertical(point(x, log.bounds.bottom()), point(x, top));
+    drawing.add(tight::wire("wire/group", curve, "cv-consumer"));
+    for worker in queue.workers.iter().filter_map(|worker| owner(&worker.body)) {
+        drawing.add_way(Client::Node(worker), drawing.partition, curve.route(), None);
+    }
     let left = group.center().x - (pitch * columns as f64 - GAP) / 2.0;
     let mut held = Vec::new();
     for (index, worker) in queue.workers.iter().enumerate() {
@@ -292,6 +303,10 @@ fn progress(worker: &Worker, track: Bounds) -> Shape {
 }
 
 fn add_counters(drawing: &mut Drawing, queue: &Queue, line: Bounds) {
+    // A toy has figures of its own.
+    if drawing.is_flowing() {
+        return;
+    }
     let (pitch, baseline) = ((line.width / 3.0).min(170.0), line.y + 22.0);
     let mut middle = line.center().x - pitch * (queue.counters().count() - 1) as f64 / 2.0;
     let style = if pitch >= 90.0 { TextStyle::Large } else { TextStyle::Medium };

@@ -7,10 +7,13 @@ use kafka_lab_picture::close_up::{GroupLane, READ_SLOTS, Rebalance};
 use kafka_lab_picture::cluster::Health;
 use kafka_lab_picture::record_card::RecordLocation;
 use kafka_lab_play::actions::Target;
+use kafka_lab_play::toy::Site;
 
 use super::drawing::{BAND, Drawing, MARGIN, PADDING, STATUS, Status, around, owner};
 use super::records::PlacedRecord;
+use super::seats::SEAT_GAP;
 use super::tight::{Tightness, share, stretch};
+use super::ways::{self, Client};
 use crate::kit::key_fill::class_at;
 use crate::kit::machine::{Band, CHIP_HEIGHT, Icon};
 use crate::kit::wire::{Curve, Route};
@@ -20,6 +23,9 @@ use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
 use crate::paint::text::width_px;
 
 const GAP: f64 = 5.0;
+/// From the topic's edge to the lane in which records come down, and the room that they need between two rows.
+const SPINE: f64 = 23.0;
+const LANE: f64 = 10.0;
 /// Right of the members, for their heartbeats.
 const RAIL: f64 = 22.0;
 const HEARTBEAT_MS: i64 = 600;
@@ -43,7 +49,7 @@ struct Layout {
     /// For the button that starts another member.
     vacancy: Bounds,
     chart: Option<Bounds>,
-    /// One line, or two if it is high enough.
+    /// One line, or two if it is high enough. A toy has figures of its own.
     figures: Bounds,
     is_tight: bool,
 }
@@ -58,9 +64,11 @@ impl Layout {
         let topic = rect(MARGIN, BAND + 22.0, inner * 0.9 - member_width - RAIL, height);
         let member_pitch = (height - vacancy + GAP) / slots;
         let member = rect(width - MARGIN - RAIL - member_width, topic.y, member_width, member_pitch - GAP);
-        let sender = rect(MARGIN, 3.0, (inner * 0.47).min(270.0), BAND);
-        let left = (width - MARGIN - 290.0).max(sender.right() + GAP);
-        let chart = rect(MARGIN + 16.0, topic.bottom() + 22.0, inner - 74.0, 14.0 * group.lanes.len() as f64);
+        let sender = rect(MARGIN, 3.0, if drawing.is_flowing() { 160.0 } else { (inner * 0.47).min(270.0) }, BAND);
+        let has_seat = drawing.seat_height(Site::Writer, inner) > 0.0;
+        let left = if has_seat { member.x - 40.0 } else { (width - MARGIN - 290.0).max(sender.right() + GAP) };
+        let seats = drawing.seat_height(Site::Readers, inner);
+        let chart = rect(MARGIN + 16.0, topic.bottom() + seats + 22.0, inner - 74.0, 14.0 * group.lanes.len() as f64);
         Layout {
             sender,
             coordinator: rect(left, 3.0, width - MARGIN - left, BAND),
@@ -70,7 +78,7 @@ impl Layout {
             member_pitch,
             vacancy: member.moved(point(0.0, group.members.len() as f64 * member_pitch)),
             chart: Some(chart),
-            figures: rect(MARGIN, chart.bottom() + 18.0, inner, FIGURES),
+            figures: rect(MARGIN, chart.bottom() + 18.0, inner, if drawing.is_flowing() { 0.0 } else { FIGURES }),
             is_tight: false,
         }
     }
@@ -83,8 +91,13 @@ impl Layout {
         let topic_min = (slots * 42.0 - 4.0).max(26.0 + lanes * 16.0);
         let rows = if has_chart { lanes } else { 0.0 };
         let around_chart = if has_chart { 33.0 } else { 6.0 };
-        let spare = drawing.room - (43.0 + topic_min + rows * 13.0 + around_chart + 18.0);
-        let figures = if spare >= 50.0 { FIGURES } else { 18.0 };
+        let seats = drawing.seat_height(Site::Readers, inner);
+        let spare = drawing.room - (43.0 + topic_min + seats + rows * 13.0 + around_chart + 18.0);
+        let figures = match () {
+            () if drawing.is_flowing() => 0.0,
+            () if spare >= 50.0 => FIGURES,
+            () => 18.0,
+        };
         let [top, height, chart_height, air] = stretch(
             spare - (figures - 18.0),
             [(43.0, 52.0), (topic_min, topic_min + 70.0), (rows * 13.0, rows * 15.0), (0.0, 8.0)],
@@ -93,7 +106,7 @@ impl Layout {
         let member = rect(EDGE + inner - 14.0 - member_width, top, member_width, (member_pitch - 4.0).min(52.0));
         let topic = rect(EDGE, top, member.x - EDGE - (inner * 0.13).max(50.0), height);
         let sender = rect(EDGE, 4.0, (topic.width / 2.0).clamp(98.0, 170.0), CHIP_HEIGHT);
-        let chart = rect(EDGE + 16.0, topic.bottom() + 19.0 + air, inner - 64.0, chart_height);
+        let chart = rect(EDGE + 16.0, topic.bottom() + seats + 19.0 + air, inner - 64.0, chart_height);
         let vacancy_width = (member.x - sender.right() - 2.0 * GAP).min(130.0);
         Layout {
             sender,
@@ -104,7 +117,7 @@ impl Layout {
             member_pitch,
             vacancy: rect(member.x - GAP - vacancy_width, 6.0, vacancy_width, 0.0),
             chart: has_chart.then_some(chart),
-            figures: rect(EDGE, topic.bottom() + air + chart_height + around_chart, inner, figures),
+            figures: rect(EDGE, topic.bottom() + seats + air + chart_height + around_chart, inner, figures),
             is_tight: true,
         }
     }
@@ -121,7 +134,8 @@ impl Layout {
 }
 
 pub(super) fn draw(group: &Rebalance, mut drawing: Drawing, spare: f64) -> Drawing {
-    let is_tight = drawing.tightness > Tightness::Bare;
+    // A narrow toy needs the room beside its producer for a control.
+    let is_tight = drawing.tightness > Tightness::Bare || drawing.is_flowing() && drawing.width < 600.0;
     let layout = if is_tight { Layout::tight(group, &drawing) } else { Layout::full(group, &drawing, spare) };
     let Layout { sender, topic, vacancy, .. } = layout;
     if is_tight {
@@ -130,6 +144,7 @@ pub(super) fn draw(group: &Rebalance, mut drawing: Drawing, spare: f64) -> Drawi
         drawing.add_machine("topic", topic, ("cv-leading", Icon::Broker), ["partitions", ""]);
     }
     drawing.stand_for("topic", drawing.host());
+    let wire = Curve::vertical(point(52.0, sender.bottom()), point(52.0, topic.y));
     if let Some(body) = &group.producer {
         let is_folded = is_tight && drawing.is_idle(body);
         if is_tight {
@@ -137,7 +152,6 @@ pub(super) fn draw(group: &Rebalance, mut drawing: Drawing, spare: f64) -> Drawi
         } else {
             drawing.add_body(body, sender, Status::Beside, "");
         }
-        let wire = Curve::vertical(point(52.0, sender.bottom()), point(52.0, topic.y));
         if !is_folded {
             drawing.add_curve("wire/writer", wire, "cv-producer", (owner(body), drawing.host()));
         }
@@ -147,7 +161,9 @@ pub(super) fn draw(group: &Rebalance, mut drawing: Drawing, spare: f64) -> Drawi
     let mut all = Vec::new();
     for (index, lane) in group.lanes.iter().enumerate() {
         let row = layout.lane(index, group.lanes.len());
-        let placed = add_lane(&mut drawing, lane, row, sender.center());
+        let (placed, slot) = add_lane(&mut drawing, lane, row, sender.center());
+        let way_in = ways::lane(point(topic.x + SPINE, topic.y + layout.band), row.y, slot);
+        drawing.add_way(Client::AnyProducer, Some(lane.partition), wire.route(), Some(way_in));
         // A thin lane is too low for a button of its own.
         if row.height < 24.0 {
             all.extend(placed);
@@ -163,8 +179,20 @@ pub(super) fn draw(group: &Rebalance, mut drawing: Drawing, spare: f64) -> Drawi
     if let Some(chart) = layout.chart {
         add_chart(&mut drawing, group, chart);
     }
-    add_figures(&mut drawing, group, layout.figures);
+    if !drawing.is_flowing() {
+        add_figures(&mut drawing, group, layout.figures);
+    }
+    add_seats(&mut drawing, group, &layout);
     Drawing { focus: Some(topic), height: layout.figures.bottom(), ..drawing }
+}
+
+/// A toy's controls are beside the producer, and under the members.
+fn add_seats(drawing: &mut Drawing, group: &Rebalance, layout: &Layout) {
+    let topic = layout.topic;
+    drawing.add_seats_beside(Site::Writer, layout.sender);
+    let last = layout.member(group.members.len().saturating_sub(1));
+    let line = rect(topic.x, topic.bottom() + SEAT_GAP, drawing.width - 2.0 * topic.x, 0.0);
+    drawing.add_seats(Site::Readers, line, last);
 }
 
 /// With the record that it took last, if that fits beside its status.
@@ -187,7 +215,7 @@ fn add_member(drawing: &mut Drawing, group: &Rebalance, index: usize, layout: &L
     let shape = Shape::new(format!("taken/{}/{partition}/{offset}", member.id), at, "");
     drawing.add_copy(Some(partition), offset, around(radius).moved(at));
     let origin = point(layout.topic.right(), layout.lane(lane, group.lanes.len()).center().y);
-    drawing.add_arrival(Some(origin), record::small(shape, around(radius), key, false));
+    drawing.add_from(Some(origin), record::small(shape, around(radius), key, false));
 }
 
 fn add_figures(drawing: &mut Drawing, group: &Rebalance, area: Bounds) {
@@ -233,7 +261,20 @@ fn add_coordinator(drawing: &mut Drawing, group: &Rebalance, layout: &Layout) {
     } else {
         let note = if is_narrow { "" } else { state };
         drawing.add_machine("coordinator", area, (class, Icon::Group), ["coordinator", note]);
-        let note = label(-10.0, 12.5, if is_narrow { state } else { "heartbeats" }.into(), "quiet").right_aligned();
+        let note = label(
+            -10.0,
+            12.5,
+            if is_narrow {
+                state
+            } else if drawing.is_flowing() {
+                ""
+            } else {
+                "heartbeats"
+            }
+            .into(),
+            "quiet",
+        )
+        .right_aligned();
         drawing.add(Shape::new("heartbeats".into(), top, "").text(note));
     }
     let broker = drawing.wiring.group_coordinator;
@@ -258,14 +299,18 @@ fn fill(member: ConsumerIndex) -> &'static str {
     class_at(Some(usize::from(member.0).saturating_sub(1)))
 }
 
-/// The position stays where it is, and the log moves past it.
-fn add_lane(drawing: &mut Drawing, lane: &GroupLane, row: Bounds, producer: Point) -> Vec<PlacedRecord> {
+/// The position stays where it is, and the log moves past it. Also returns where the next record lands.
+fn add_lane(drawing: &mut Drawing, lane: &GroupLane, row: Bounds, producer: Point) -> (Vec<PlacedRecord>, Point) {
+    let lane_px = if drawing.is_flowing() { LANE } else { 0.0 };
     let (index, pitch) = (lane.partition.index, (row.width / 14.0).min(row.height).max(12.0));
-    let half = (row.height / 2.0 - 3.0).clamp(row.height.min(16.0) / 2.0 - 2.0, 13.0);
-    let bar = row.x + 22.0 + READ_SLOTS as f64 * pitch;
+    let half = ((row.height - lane_px.max(6.0)) / 2.0).clamp(row.height.min(16.0) / 2.0 - 2.0, 13.0);
+    let bar = row.x + 22.0 + lane_px + READ_SLOTS as f64 * pitch;
     // The tracks of thin lanes stay apart.
     let track = (2.0 * half - 4.0).min(row.height - 10.0);
-    drawing.add_track(&index.to_string(), rect(row.x + 25.0, row.center().y - track / 2.0, row.width - 38.0, track));
+    drawing.add_track(
+        &index.to_string(),
+        rect(row.x + 25.0 + lane_px, row.center().y - track / 2.0, row.width - 38.0 - lane_px, track),
+    );
     let shown_to = lane.waiting.start + ((row.right() - bar - 32.0) / pitch) as i64;
     let (cell, mut placed) = (rect(1.5, -half, pitch - 3.0, 2.0 * half), Vec::new());
     for (offset, key) in lane.records.iter().filter(|(offset, _)| *offset < shown_to) {
@@ -276,7 +321,7 @@ fn add_lane(drawing: &mut Drawing, lane: &GroupLane, row: Bounds, producer: Poin
             if *offset < lane.waiting.start { "is-read" } else { "" },
         );
         let origin = (offset + 1 == lane.waiting.end).then_some(producer);
-        drawing.add_arrival(origin, record::small(shape, cell, Some(key), false));
+        drawing.add_from(origin, record::small(shape, cell, Some(key), false));
         placed.push(PlacedRecord::new(RecordLocation::new(lane.partition, None, *offset), cell.moved(at)));
     }
     let more = Some(lane.waiting.end - shown_to).filter(|more| *more > 0).map(|more| format!("+{more}"));
@@ -287,20 +332,23 @@ fn add_lane(drawing: &mut Drawing, lane: &GroupLane, row: Bounds, producer: Poin
             .text(label(row.width - 9.0, 4.0, more.unwrap_or_default(), "cv-danger").right_aligned())
             .rect(rect(bar - row.x - 1.5, -half - 2.0, 3.0, 2.0 * half + 4.0), 0.0, "tone-fill"),
     );
-    placed
+    let slot = (lane.waiting.end.min(shown_to) - lane.waiting.start) as f64 + 0.5;
+    (placed, point(bar + slot * pitch, row.center().y))
 }
 
 fn add_wires(drawing: &mut Drawing, group: &Rebalance, lane: &GroupLane, from: Point, layout: &Layout) {
     let index = lane.partition.index;
     for (place, member) in group.members.iter().enumerate() {
+        let to = point(layout.member.x, layout.member(place).center().y);
+        let curve = Curve::horizontal(from, to);
         let class = match lane.reader == Some(member.id) {
             true if member.body.health == Health::Up => "cv-consumer",
             false if !lane.claimants.contains(&member.id) => continue,
             _ => "wire cut",
         };
-        let to = point(layout.member.x, layout.member(place).center().y);
+        drawing.add_way(Client::Node(member.id.into()), Some(lane.partition), curve.route(), None);
         let ends = (Some(member.id.into()), drawing.wiring.host(lane.partition));
-        drawing.add_curve(&format!("wire/{index}/{}", member.id), Curve::horizontal(from, to), class, ends);
+        drawing.add_curve(&format!("wire/{index}/{}", member.id), curve, class, ends);
     }
     if lane.reader.is_none() && lane.claimants.is_empty() {
         let end = Shape::new(format!("loose/{index}"), point(from.x + 22.0, from.y), "tone-danger");

@@ -4,9 +4,12 @@ use std::ops::Range;
 
 use kafka_lab_picture::close_up::{Body, Reader, Segment, Shelf, Tiers};
 use kafka_lab_picture::cluster::{Entity, Health, KeyColours, Target};
+use kafka_lab_play::toy::Site;
 
 use super::drawing::{BAND, Drawing, MARGIN, PADDING, Status, around, owner};
+use super::seats::SEAT_GAP;
 use super::tight::{self, Tightness};
+use super::ways::{Client, Landing};
 use crate::host::Button;
 use crate::kit::machine::{CHIP_HEIGHT, ROW_BAND};
 use crate::kit::wire::Route;
@@ -73,7 +76,10 @@ pub(super) fn draw(tiers: &Tiers, writer: Option<&Body>, mut drawing: Drawing, s
     add_name(&mut drawing, tiers, ruler);
     add_ruler(&mut drawing, tiers, ruler, top - 6.0);
     let mut shelves: Vec<_> = tiers.brokers.iter().enumerate().map(|(index, shelf)| (shelf, row(index))).collect();
-    let store = row(shelves.len()).moved(point(0.0, gap + extra));
+    let (last, seats) = (row(shelves.len().saturating_sub(1)), drawing.seat_height(Site::Logs, inner));
+    drawing.add_seats(Site::Logs, Bounds { y: last.bottom() + SEAT_GAP, ..last }, last);
+    add_ways(&mut drawing, &shelves, tiers.leader.map(row), ruler);
+    let store = row(shelves.len()).moved(point(0.0, gap + extra + seats));
     shelves.extend(tiers.store.as_ref().map(|shelf| (shelf, store)));
     let mut bottom = shelves.last().map_or(top, |(_, bounds)| bounds.bottom());
     shelves.iter().for_each(|(shelf, bounds)| add_shelf(&mut drawing, shelf, *bounds, ruler));
@@ -118,6 +124,25 @@ pub(super) fn draw(tiers: &Tiers, writer: Option<&Body>, mut drawing: Drawing, s
     drawing
 }
 
+/// In a toy, copies travel down the left edge, from the leader to each broker that has a replica.
+fn add_ways(drawing: &mut Drawing, brokers: &[(&Shelf, Bounds)], leader: Option<Bounds>, ruler: Ruler) {
+    let Some(leader) = leader.filter(|_| drawing.is_flowing()) else { return };
+    for (shelf, bounds) in brokers {
+        let (Target::Entity(Entity::Broker(id)), Some(newest)) = (shelf.body.target, shelf.segments.last()) else {
+            continue;
+        };
+        let (end, y) = (newest.offsets.end, bounds.y + ruler.top);
+        let (log, slot) = (rect(ruler.left, y, ruler.width, ruler.height), ruler.span(&(end..end + 1), y));
+        drawing.landings.push(Landing { partition: drawing.partition, holder: Some(id), log, slot });
+        if *bounds != leader {
+            let [from, to] = [leader, *bounds].map(|it| point(MARGIN, it.bottom() - 2.0 * PADDING));
+            let route = Route::new(from, &[point(2.0, from.y), point(2.0, to.y)], to, 6.0);
+            drawing.add_route(&format!("wire/copy/{id}"), &route, "cv-leading", (Some(id.into()), drawing.host()));
+            drawing.add_way(Client::Node(id.into()), drawing.partition, route, None);
+        }
+    }
+}
+
 /// Makes room above cards. Its wire runs down the left edge to the leader.
 fn add_writer(drawing: &mut Drawing, writer: &Body, leader: Option<Bounds>, has_rows: bool) {
     let (band, shift) = match has_rows {
@@ -134,6 +159,7 @@ fn add_writer(drawing: &mut Drawing, writer: &Body, leader: Option<Bounds>, has_
     let [from, to] = [band.y, leader.y + shift].map(|y| point(MARGIN, y + BAND / 2.0));
     let route = Route::new(from, &[point(2.0, from.y), point(2.0, to.y)], to, 6.0);
     drawing.add_route("wire/writer", &route, "cv-producer", (owner(writer), drawing.host()));
+    drawing.add_way(Client::AnyProducer, drawing.partition, route, None);
 }
 
 /// One for each segment if all are wide enough, or else one for the row.

@@ -48,9 +48,9 @@ impl Drawing {
             || self.marks.iter().any(|(client, _)| it.target == Target::Entity((*client).into()))
     }
 
-    /// Whether a machine may be folded: the stop isn't about it, and it has no fault.
+    /// Whether a machine may be folded: the stop isn't about it, and it has no fault. In a toy, all are at work.
     pub(super) fn is_idle(&self, it: &Body) -> bool {
-        !self.is_about(it) && it.health == Health::Up && it.tone != Tone::Danger
+        !self.is_flowing() && !self.is_about(it) && it.health == Health::Up && it.tone != Tone::Danger
     }
 
     /// The name and the note on a machine's chip. A folded one only has its name.

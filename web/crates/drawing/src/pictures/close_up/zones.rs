@@ -4,9 +4,12 @@ use kafka_lab_content::pacing::clock::ease;
 use kafka_lab_model::ids::{Endpoint, Tick};
 use kafka_lab_picture::close_up::{Flow, Resident, Tail, Zones, size};
 use kafka_lab_picture::cluster::{HOP_MS, REPLAY_NOTE, abbreviate};
+use kafka_lab_play::toy::Site;
 
 use super::drawing::{BAND, Drawing, MARGIN, PADDING, STATUS, Status, around};
+use super::seats::SEAT_GAP;
 use super::tight::Tightness;
+use super::ways::{Client, Landing};
 use crate::kit::log;
 use crate::kit::machine::CHIP_HEIGHT;
 use crate::kit::mark::meter;
@@ -76,6 +79,8 @@ pub(super) fn draw(zones: &Zones, now: Tick, mut drawing: Drawing, spare: f64) -
             _ => (None, None),
         };
         drawing.add_wire(wire(flow, curve), |t| curve.at(t), ends);
+        let client = if matches!(flow.link.from, Endpoint::Producer(_)) { flow.link.from } else { flow.link.to };
+        drawing.add_way(Client::Node(client), drawing.partition, curve.route(), None);
     }
     for (resident, bounds) in &places {
         match (is_tight, bounds.height <= BAND) {
@@ -96,12 +101,30 @@ pub(super) fn draw(zones: &Zones, now: Tick, mut drawing: Drawing, spare: f64) -
         let shape = Shape::new(format!("transfer/{}", transfer.id), at, tone(flow)).fixed();
         drawing.add(record::chip(shape, around(8.0), transfer.keys.first().copied().flatten(), false));
     }
+    let bottom = add_seats(&mut drawing, &places, bottom);
     let height = match is_tight {
         false => add_meters(&mut drawing, zones, bottom + 20.0),
         true => add_meters_abreast(&mut drawing, zones, bottom + 14.0),
     };
     let brokers = places.iter().filter(|(it, _)| matches!(it.id, Endpoint::Broker(_))).map(|(_, bounds)| *bounds);
     Drawing { focus: brokers.reduce(Bounds::union), height, ..drawing }
+}
+
+/// A toy's controls are in a broker's foot, or hang under the consumers. Returns the new bottom of the columns.
+fn add_seats(drawing: &mut Drawing, places: &Places<'_>, bottom: f64) -> f64 {
+    for (resident, bounds) in places {
+        if let Endpoint::Broker(id) = resident.id {
+            let foot = drawing.seat_height(Site::Broker(id.0), bounds.width) - SEAT_GAP / 2.0;
+            let area = rect(bounds.x + 2.0, bounds.bottom() - foot, bounds.width - 4.0, 0.0);
+            drawing.add_seats(Site::Broker(id.0), area, *bounds);
+        }
+    }
+    let consumers = places.iter().filter(|(it, _)| matches!(it.id, Endpoint::Consumer(_))).map(|(_, bounds)| *bounds);
+    let Some(consumers) = consumers.reduce(Bounds::union) else { return bottom };
+    let line = rect(MARGIN, bottom + SEAT_GAP / 2.0, drawing.width - 2.0 * MARGIN, 0.0);
+    let height = drawing.seat_height(Site::Readers, line.width);
+    drawing.add_seats(Site::Readers, line, consumers);
+    bottom + height
 }
 
 /// Each machine's box, and the bottom of the columns.
@@ -118,6 +141,12 @@ fn place<'a>(zones: &'a Zones, drawing: &Drawing, pitch: f64, spacing: &Spacing)
             let left = MARGIN + column as f64 * pitch + (pitch - GAP - step * abreast as f64) / 2.0 + 2.0;
             for (index, resident) in here.into_iter().enumerate() {
                 let y = top + (index / abreast) as f64 * (height + 2.0 * GAP);
+                let seat = if let Endpoint::Broker(id) = resident.id {
+                    drawing.seat_height(Site::Broker(id.0), step)
+                } else {
+                    0.0
+                };
+                let height = height + seat;
                 places.push((resident, rect(left + (index % abreast) as f64 * step, y, step - 4.0, height)));
                 bottom = bottom.max(y + height);
             }
@@ -181,6 +210,10 @@ fn add_tail(drawing: &mut Drawing, owner: &Resident, tail: &Tail, bounds: Bounds
     if broker.is_none() {
         return drawing.add(shape);
     }
+    let log = rect(0.0, 0.0, bounds.width - 2.0 * PADDING, 17.0).moved(shape.at);
+    let end = tail.records.last().map_or(tail.first, |(offset, _)| offset + 1);
+    let slot = Bounds { x: log.x + x(end), width: pitch, ..log };
+    drawing.landings.push(Landing { partition: drawing.partition, holder: broker, log, slot });
     let words = label(0.0, 33.0, format!("mark {}", abbreviate(tail.mark)), "high-watermark-fill");
     drawing.add(shape.rect(rect(x(tail.mark) - 1.0, -3.0, 3.0, 23.0), 0.0, "high-watermark-fill").text(words));
 }
@@ -189,7 +222,7 @@ fn add_tail(drawing: &mut Drawing, owner: &Resident, tail: &Tail, bounds: Bounds
 fn add_meters_title(drawing: &mut Drawing, zones: &Zones, top: f64) -> (f64, i64) {
     let width = drawing.width - 2.0 * (MARGIN + GAP);
     let title = label(0.0, 0.0, Zones::METERS_LABEL.into(), "").styled(TextStyle::SmallBold);
-    let note = if width >= 540.0 { REPLAY_NOTE } else { "" };
+    let note = if width >= 540.0 && !drawing.is_flowing() { REPLAY_NOTE } else { "" };
     drawing.add(
         Shape::new("meters".into(), point(MARGIN + GAP, top), "")
             .text(title)

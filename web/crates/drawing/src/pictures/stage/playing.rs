@@ -6,9 +6,10 @@ use kafka_lab_model::ids::{RecordId, Tick};
 use kafka_lab_picture::frame::{FlyingMessage, Frame};
 
 use super::layers::messages::{self, Flight};
-use super::layers::traffic::{self, Trip};
+use super::layers::traffic;
 use super::layout::Layout;
 use crate::kit::clearance::Obstacles;
+use crate::kit::trip::Trip;
 use crate::paint::key::Key;
 use crate::paint::shape::{Origin, Point, Role, Shape, point};
 
@@ -94,7 +95,7 @@ impl Playing {
         let ended = self.trips.drain(..).map(|trip| trip.message).filter(|it| pace == Pace::Playing && !is_flying(it));
         self.arrived = ended.filter(|it| !is_taken(it) && !expired.contains(it)).collect();
         let flying = frame.messages.iter().filter(|it| !it.routine && !it.records.is_empty());
-        for trip in flying.chain(&self.arrived).filter_map(|message| Trip::of(message, frame, layout)) {
+        for trip in flying.chain(&self.arrived).filter_map(|message| traffic::trip(message, frame, layout)) {
             self.carried.extend(trip.message.records.iter().map(|it| it.record));
             self.trips.extend((pace != Pace::Still).then_some(trip));
         }
@@ -108,7 +109,7 @@ impl Playing {
     /// The records that are on their way now.
     #[must_use]
     pub fn travellers(&self, progress: Progress<'_>, scroll_px: f64, layout: &Layout) -> Vec<Shape> {
-        let shapes = |trip: &Trip| trip.shapes(progress(&trip.message), scroll_px, layout, &self.obstacles);
+        let shapes = |trip: &Trip| trip.shapes(progress(&trip.message), scroll_px, &self.obstacles);
         self.trips.iter().flat_map(shapes).collect()
     }
 }

@@ -1,13 +1,13 @@
-//! How much room each of a toy's controls needs, and rows of those that have no machine to sit on.
+//! How much room each of a toy's controls needs, and how several share a line.
 
 use kafka_lab_picture::frame::picture::Size;
 use kafka_lab_play::toy::{Control, ControlKind};
 
-use super::{GAP, Slot};
+use super::GAP;
 use crate::paint::shape::{Bounds, TextStyle, rect};
 use crate::paint::text::width_px;
 
-const LINE: u16 = 30;
+pub(crate) const LINE: u16 = 30;
 /// A label above its slider or its choices.
 const TWO_LINES: u16 = 48;
 const SLIDER_PX: f64 = 96.0;
@@ -35,20 +35,20 @@ pub(super) fn sizes(control: &Control) -> Vec<Size> {
 }
 
 /// Fills centred rows from the top of the area. A control has two lines if that saves a row.
-pub(super) fn rows(controls: &[(usize, &Control)], area: Bounds) -> Vec<(Slot, Bounds)> {
+pub(crate) fn rows(controls: &[(usize, &Control)], area: Bounds) -> Vec<(usize, Bounds)> {
     let low = fill(controls, area, &|sizes| sizes.iter().find(|it| f64::from(it.width) <= area.width).copied());
     let narrow = fill(controls, area, &|_| None);
     if bottom(&narrow, area) < bottom(&low, area) { narrow } else { low }
 }
 
 /// Where the last row ends.
-pub(super) fn bottom(slots: &[(Slot, Bounds)], area: Bounds) -> f64 {
+fn bottom(slots: &[(usize, Bounds)], area: Bounds) -> f64 {
     slots.iter().map(|(_, bounds)| bounds.bottom()).fold(area.y, f64::max)
 }
 
 /// A control for which `pick` has no size gets its narrowest.
-fn fill(controls: &[(usize, &Control)], area: Bounds, pick: &dyn Fn(&[Size]) -> Option<Size>) -> Vec<(Slot, Bounds)> {
-    let (mut slots, mut row_start): (Vec<(Slot, Bounds)>, _) = (Vec::new(), 0);
+fn fill(controls: &[(usize, &Control)], area: Bounds, pick: &dyn Fn(&[Size]) -> Option<Size>) -> Vec<(usize, Bounds)> {
+    let (mut slots, mut row_start): (Vec<(usize, Bounds)>, _) = (Vec::new(), 0);
     let (mut x, mut y) = (area.x, area.y);
     for (index, control) in controls {
         let sizes = sizes(control);
@@ -58,14 +58,14 @@ fn fill(controls: &[(usize, &Control)], area: Bounds, pick: &dyn Fn(&[Size]) -> 
             centre(&mut slots[row_start..], area);
             (row_start, x, y) = (slots.len(), area.x, bottom(&slots, area) + 4.0);
         }
-        slots.push((Slot::Control(*index), rect(x, y, width, size.height.into())));
+        slots.push((*index, rect(x, y, width, size.height.into())));
         x += width + GAP;
     }
     centre(&mut slots[row_start..], area);
     slots
 }
 
-fn centre(row: &mut [(Slot, Bounds)], area: Bounds) {
+fn centre(row: &mut [(usize, Bounds)], area: Bounds) {
     let Some(all) = row.iter().map(|(_, bounds)| *bounds).reduce(Bounds::union) else { return };
     for (_, bounds) in row {
         bounds.x += (area.right() - all.right()) / 2.0;

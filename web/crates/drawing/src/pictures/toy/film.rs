@@ -1,14 +1,19 @@
 //! For tests: plays a toy frame by frame as the page does, and says what is wrong with each frame.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use kafka_lab_model::ids::{Endpoint, MessageKind, RecordId};
+use kafka_lab_model::ids::{Endpoint, MessageKind, PartitionId, RecordId};
 use kafka_lab_picture::frame::picture::{Host, Instrument};
 use kafka_lab_picture::frame::{CellState, Frame, Membership, ReplicaRole, Tape, TapeId};
+use kafka_lab_picture::record_card::Log;
 use kafka_lab_play::toy::{Detail, Game, ToyFrame};
 
 use super::{Slot, Stage, ToyPicture};
 use crate::animator::screen::Screen;
+use crate::kit::clearance::in_view;
+use crate::kit::trip::Trip;
+use crate::paint::shape::Bounds;
+use crate::pictures::close_up::toy_stage;
 
 /// A message counts as arrived once it has been seen this far along.
 const ARRIVED: f64 = 0.8;
@@ -27,16 +32,45 @@ struct Reel {
     delivered: BTreeSet<(RecordId, Endpoint)>,
     /// The replies that have been seen to reach the writer, and haven't yet settled anything.
     replies: BTreeSet<u32>,
+    /// Where each partition of a close-up ended at first, and the records that have been seen to reach its brokers since.
+    first_ends: BTreeMap<PartitionId, i64>,
+    landed: BTreeSet<(PartitionId, Endpoint, RecordId)>,
+}
+
+/// A game's picture as it is now.
+#[must_use]
+pub fn picture_of(game: &Game, size: (f64, f64)) -> ToyPicture {
+    ToyPicture::new(game.toy(), &game.frame(), size, &|area, fit| toy_stage(game, area, fit))
+}
+
+/// Each text that is in view, and its place in the toy's box.
+#[must_use]
+pub fn texts_of(stage: &Stage) -> Vec<(String, Bounds)> {
+    let mut texts = Vec::new();
+    for shape in &stage.shapes {
+        for (words, bounds) in shape.text_bounds() {
+            let seen = in_view(bounds, shape.plane, stage.viewport);
+            texts.extend(seen.map(|bounds| (format!("{}: {words}", shape.key), stage.place(bounds))));
+        }
+    }
+    texts
 }
 
 impl Film {
     #[must_use]
     pub fn new(game: &Game, size: (f64, f64)) -> Film {
         let frame = game.frame();
-        let picture = ToyPicture::new(game.toy(), &frame, size);
+        let picture = picture_of(game, size);
         let reel = |stage: &Stage| {
             let mut reel = Reel::default();
-            reel.screen.show(stage.shapes.clone(), stage.layout.viewport());
+            for record in &stage.records {
+                if let Log::Partition(partition) = record.log {
+                    let end = reel.first_ends.entry(partition).or_default();
+                    *end = (record.offset + 1).max(*end);
+                }
+            }
+            reel.watch(stage, game.clock_ms());
+            reel.screen.show(stage.shapes.clone(), stage.viewport);
             reel
         };
         Film { reels: picture.stages.iter().map(reel).collect(), picture, frame }
@@ -49,18 +83,20 @@ impl Film {
             *self = Film::new(game, self.picture.size);
             return Vec::new();
         }
-        let has_changed = self.picture.update(game.toy(), &self.frame);
+        let has_changed = self.picture.update(game.toy(), &self.frame, &|area, fit| toy_stage(game, area, fit));
         let mut problems = Vec::from_iter((self.picture.scale < 1.0).then(|| "it is scaled down".to_owned()));
         for (index, (reel, stage)) in self.reels.iter_mut().zip(&self.picture.stages).enumerate() {
-            let [Some(old), Some(new)] = [&before, &self.frame].map(|it| it.worlds[index].stage.as_ref()) else {
-                continue;
-            };
             if has_changed {
-                reel.screen.show(stage.shapes.clone(), stage.layout.viewport());
+                reel.screen.show(stage.shapes.clone(), stage.viewport);
             }
             reel.screen.advance(ms);
-            problems.extend(reel.without_cause(old, new, game.toy().shows(Detail::Replies)));
-            reel.watch(new, stage, game.clock_ms());
+            match [&before, &self.frame].map(|it| it.worlds[index].stage.as_ref()) {
+                [Some(old), Some(new)] => {
+                    problems.extend(reel.without_cause(old, new, game.toy().shows(Detail::Replies)))
+                }
+                _ => problems.extend(reel.early_records(stage)),
+            }
+            reel.watch(stage, game.clock_ms());
             problems.extend(reel.covered(stage, game.clock_ms()));
         }
         problems
@@ -68,13 +104,30 @@ impl Film {
 }
 
 impl Reel {
-    fn watch(&mut self, frame: &Frame, stage: &Stage, clock_ms: f64) {
-        for (message, trip) in frame.messages.iter().zip(&stage.trips) {
+    fn watch(&mut self, stage: &Stage, clock_ms: f64) {
+        for trip @ Trip { message, .. } in &stage.trips {
             if trip.progress(clock_ms) >= ARRIVED {
+                if let (Some(partition), Endpoint::Broker(_)) = (message.lane, message.id.to) {
+                    self.landed.extend(message.records.iter().map(|it| (partition, message.id.to, it.record)));
+                }
                 self.delivered.extend(message.records.iter().map(|it| (it.record, message.id.to)));
                 self.replies.extend((message.id.kind == MessageKind::ProduceResponse).then_some(message.id.count));
             }
         }
+    }
+
+    /// The logs of a close-up that have grown by more records than were seen to arrive.
+    fn early_records(&self, stage: &Stage) -> Vec<String> {
+        let mut problems = Vec::new();
+        for record in &stage.records {
+            let Log::Partition(partition) = record.log else { continue };
+            let is_its_log = |(to, broker, _): &&_| *to == partition && record.holder.is_none_or(|it| it == *broker);
+            let end = self.first_ends.get(&partition).copied().unwrap_or(0);
+            if record.offset >= end + self.landed.iter().filter(is_its_log).count() as i64 {
+                problems.push(format!("offset {} is in {partition} before it has arrived", record.offset));
+            }
+        }
+        problems
     }
 
     /// What is new in a frame although nothing was seen to bring it about.

@@ -1,9 +1,9 @@
 //! A scene's toy: a stage for each of its worlds, a place for each of its controls, and its readout, all in one box.
 //!
-//! The stages are those of the scene's steps. The controls are HTML, so the picture only leaves a [`Slot`] for each.
+//! The stages are those of the scene's steps, or their close-ups. The controls are HTML, so the picture only leaves a [`Slot`] for each.
 
 mod areas;
-mod controls;
+pub(crate) mod controls;
 #[cfg(not(target_family = "wasm"))]
 pub mod film;
 mod readout;
@@ -20,7 +20,8 @@ use kafka_lab_play::toy::{Detail, Toy, ToyFrame};
 use kafka_lab_sim::command::Link;
 
 use self::areas::Areas;
-use crate::paint::shape::{Bounds, Shape, point, rect};
+use crate::paint::shape::{Bounds, Shape, rect};
+use crate::pictures::close_up;
 use crate::pictures::stage::layout::{self, Fit, Flanks, Layout, View};
 
 /// From this width on, clients can stand beside the brokers.
@@ -38,6 +39,9 @@ pub enum Slot {
     Crash(Endpoint),
     Wire(Link),
 }
+
+/// Draws a toy's close-up in an area, after an earlier one. It is handed in, so that other toys needn't load its code.
+pub type DrawCloseUp<'a> = &'a dyn Fn(Bounds, Option<close_up::Fit>) -> Option<Stage>;
 
 /// One way to fill the box.
 #[derive(Clone, Copy, Debug)]
@@ -87,7 +91,7 @@ pub struct ToyPicture {
 
 impl ToyPicture {
     #[must_use]
-    pub fn new(toy: &Toy, frame: &ToyFrame, size: (f64, f64)) -> ToyPicture {
+    pub fn new(toy: &Toy, frame: &ToyFrame, size: (f64, f64), close_up: DrawCloseUp<'_>) -> ToyPicture {
         let mut picture = ToyPicture {
             size,
             scale: 1.0,
@@ -98,51 +102,68 @@ impl ToyPicture {
             fit: None,
             frames: Vec::new(),
         };
-        picture.update(toy, frame);
+        picture.update(toy, frame, close_up);
         picture
     }
 
     /// For a later frame of the same run. Returns whether the stages have changed.
-    pub fn update(&mut self, toy: &Toy, frame: &ToyFrame) -> bool {
+    pub fn update(&mut self, toy: &Toy, frame: &ToyFrame, close_up: DrawCloseUp<'_>) -> bool {
         loop {
-            match self.follow(toy, frame, self.plans[0]) {
+            match self.follow(toy, frame, close_up) {
                 Some(has_changed) => return has_changed,
-                None => (self.plans, self.fit, self.frames) = (self.plans.split_off(1), None, Vec::new()),
+                None => {
+                    self.plans.remove(0);
+                    (self.fit, self.frames, self.stages) = (None, Vec::new(), Vec::new());
+                }
             }
         }
     }
 
     /// `None` if the plan has no room for this frame, and isn't the last.
-    fn follow(&mut self, toy: &Toy, frame: &ToyFrame, plan: Plan) -> Option<bool> {
+    fn follow(&mut self, toy: &Toy, frame: &ToyFrame, close_up: DrawCloseUp<'_>) -> Option<bool> {
+        let (plan, is_last) = (self.plans[0], self.plans.len() == 1);
         let whole = rect(0.0, 0.0, self.size.0 / plan.scale, self.size.1 / plan.scale);
-        let (areas, is_last) = (Areas::of(toy, frame, whole, plan.has_chart), self.plans.len() == 1);
+        let areas = Areas::of(toy, frame, whole, plan.has_chart);
         if areas.is_cramped && !is_last {
             return None;
         }
-        let stages = frame.worlds.iter().filter_map(|world| world.stage.clone());
-        let mut frames = Vec::from_iter(stages.map(|stage| Frame { tick: Tick::ZERO, ..stage }));
-        if let [only] = &mut frames[..] {
-            stage::seat_controls(toy, only, plan.has_flanks);
-        }
-        let has_changed = frames != self.frames || self.stages.iter().map(|it| &it.area).ne(&areas.stages);
-        if has_changed {
-            let layouts = self.lay_out(toy, &frames, &areas.stages, plan);
-            let fits = |(layout, area): (&Layout, &Bounds)| {
-                layout.fit.detail() <= plan.leanest && layout.viewport().height <= area.height + 0.5
-            };
-            if !is_last && !layouts.iter().zip(&areas.stages).all(fits) {
-                return None;
+        let has_changed = match close_up(areas.stages[0], self.stages.first().and_then(|stage| stage.close_up)) {
+            Some(stage) if !is_last && !stage.fits() => return None,
+            Some(stage) => {
+                self.stages = vec![stage];
+                true
             }
-            let worlds = frames.iter().zip(layouts).zip(&areas.stages);
-            self.stages = worlds.map(|((frame, layout), area)| Stage::new(toy, frame, layout, *area)).collect();
-            self.frames = frames;
-        }
-        (self.scale, self.readout, self.slots) = (plan.scale, areas.readout, areas.controls);
-        for Stage { area, layout, slots, .. } in &self.stages {
-            let place = |bounds: &Bounds| bounds.scaled(layout.fit.scale()).moved(point(area.x, area.y));
-            self.slots.extend(slots.iter().map(|(slot, bounds)| (*slot, place(bounds))));
+            None => self.follow_logs(toy, frame, &areas.stages)?,
+        };
+        (self.scale, self.readout, self.slots) = (plan.scale, areas.readout, Vec::new());
+        for stage in &self.stages {
+            self.slots.extend(stage.slots.iter().map(|(slot, bounds)| (*slot, stage.place(*bounds))));
         }
         Some(has_changed)
+    }
+
+    /// The same for the stages with logs.
+    fn follow_logs(&mut self, toy: &Toy, frame: &ToyFrame, areas: &[Bounds]) -> Option<bool> {
+        let (plan, is_last) = (self.plans[0], self.plans.len() == 1);
+        let stages = frame.worlds.iter().filter_map(|world| world.stage.clone());
+        let mut frames = Vec::from_iter(stages.map(|stage| Frame { tick: Tick::ZERO, ..stage }));
+        for (world, frame) in frames.iter_mut().enumerate() {
+            stage::seat_controls(toy, world, frame, plan.has_flanks);
+        }
+        if frames == self.frames && self.stages.iter().map(|it| &it.area).eq(areas) {
+            return Some(false);
+        }
+        let layouts = self.lay_out(toy, &frames, areas, plan);
+        let fits = |(layout, area): (&Layout, &Bounds)| {
+            layout.fit.detail() <= plan.leanest && layout.viewport().height <= area.height + 0.5
+        };
+        if !is_last && !layouts.iter().zip(areas).all(fits) {
+            return None;
+        }
+        let worlds = frames.iter().zip(&layouts).zip(areas);
+        self.stages = worlds.map(|((frame, layout), area)| Stage::new(toy, frame, layout, *area)).collect();
+        self.frames = frames;
+        Some(true)
     }
 
     fn lay_out(&mut self, toy: &Toy, frames: &[Frame], areas: &[Bounds], plan: Plan) -> Vec<Layout> {

@@ -1,8 +1,9 @@
 //! One of a toy's worlds on the stage that the scene's steps use, with its controls on its machines.
 
-use kafka_lab_model::ids::Endpoint;
+use kafka_lab_model::ids::{BrokerId, Endpoint};
 use kafka_lab_picture::frame::picture::{Host, Instrument};
-use kafka_lab_picture::frame::{Frame, TapeId};
+use kafka_lab_picture::frame::{Frame, Tape, TapeId};
+use kafka_lab_picture::record_card::RecordLocation;
 use kafka_lab_play::toy::{Site, Toy};
 use kafka_lab_sim::command::Link;
 
@@ -10,59 +11,72 @@ use super::{Slot, controls};
 use crate::kit::button;
 use crate::kit::clearance::Obstacles;
 use crate::kit::machine::Band;
+use crate::kit::trip::Trip;
 use crate::paint::path::Path;
 use crate::paint::shape::{Bounds, Origin, Point, Role, Shape, point, rect};
 use crate::paint::subject::Subject;
-use crate::pictures::stage::layers::traffic::Trip;
-use crate::pictures::stage::layers::{self, wires};
+use crate::paint::viewport::Viewport;
+use crate::pictures::close_up;
+use crate::pictures::stage::layers::{self, traffic, wires};
 use crate::pictures::stage::layout::Layout;
 
 #[derive(Debug)]
 pub struct Stage {
     /// In the toy's box.
     pub area: Bounds,
-    pub layout: Layout,
+    pub viewport: Viewport,
     /// What glides to its place.
     pub shapes: Vec<Shape>,
     /// These jump, so that no record changes before one has passed it.
     pub cursors: Vec<Shape>,
-    pub trips: Vec<Trip>,
-    /// In the layout's units.
-    pub(super) slots: Vec<(Slot, Bounds)>,
+    pub(crate) trips: Vec<Trip>,
+    /// What they pass under. The stage with logs keeps their way clear instead.
+    pub(crate) obstacles: Obstacles,
+    /// In the shapes' units.
+    pub(crate) slots: Vec<(Slot, Bounds)>,
+    pub(crate) close_up: Option<close_up::Fit>,
+    /// The records in a close-up.
+    pub(crate) records: Vec<RecordLocation>,
 }
 
-/// Makes room for each control on what it changes. Beside a flank, a link's control hangs on its wire instead.
-pub(super) fn seat_controls(toy: &Toy, frame: &mut Frame, has_flanks: bool) {
+/// Makes room for each control that acts in a world, on what it changes. Beside a flank, a link's control hangs on its
+/// wire instead.
+pub(super) fn seat_controls(toy: &Toy, world: usize, frame: &mut Frame, has_flanks: bool) {
     let actor = |is_it: fn(&Endpoint) -> bool| frame.actors.iter().map(|it| it.id).find(is_it).map(Host::Node);
     let (writer, reader) =
         (actor(|id| matches!(id, Endpoint::Producer(_))), actor(|id| matches!(id, Endpoint::Consumer(_))));
-    let log = frame.tapes.last().map(|tape| match tape.id {
+    let host_of = |tape: &Tape| match tape.id {
         TapeId::Broker(id) => Host::from(id),
         _ => Host::Log(tape.id.clone()),
-    });
-    for (index, control) in toy.controls.iter().enumerate() {
+    };
+    let last = frame.tapes.last().map(host_of);
+    let is_replicated = frame.tapes.len() > 1 && !frame.has_lanes();
+    // A leader that is down keeps its control until another has been elected.
+    let believed = frame.tapes.iter().filter_map(|tape| tape.standing.as_ref()?.belief).max_by_key(|it| it.epoch);
+    for (index, control) in toy.controls.iter().enumerate().filter(|(_, it)| it.world.is_none_or(|own| own == world)) {
         let host = match control.on {
-            Site::Writer => &writer,
-            Site::Readers => &reader,
+            Site::Writer => writer.clone(),
+            Site::Readers => reader.clone(),
             Site::Link if has_flanks => continue,
-            Site::Logs | Site::Link => &log,
+            Site::Logs if is_replicated => None,
+            Site::Logs | Site::Link => last.clone(),
+            Site::Leader => believed.map(|belief| belief.leader.into()),
+            Site::Broker(id) => Some(BrokerId(id).into()),
         };
-        frame
-            .picture
-            .add(host.clone().unwrap_or(Host::Bottom), Instrument::Control { index, sizes: controls::sizes(control) });
+        frame.picture.add(host.unwrap_or(Host::Bottom), Instrument::Control { index, sizes: controls::sizes(control) });
     }
 }
 
 impl Stage {
-    pub(super) fn new(toy: &Toy, frame: &Frame, layout: Layout, area: Bounds) -> Stage {
+    pub(super) fn new(toy: &Toy, frame: &Frame, layout: &Layout, area: Bounds) -> Stage {
         let (mut shapes, mut cursors, mut slots) = (Vec::new(), Vec::new(), Vec::new());
-        for mut shape in layers::shapes(layers::STANDARD, frame, &layout) {
+        for mut shape in layers::shapes(layers::STANDARD, frame, layout) {
             let place = shape.first_rect().unwrap_or_default().moved(shape.at);
             match (shape.role, shape.target.take()) {
                 (Role::Control(index), _) => slots.push((Slot::Control(index), place)),
                 (Role::Cursor, _) => cursors.push(shape),
                 (Role::Slot(target), _) => {
-                    let broker = machines(&layout).map(|(id, _)| id).find(|id| target == (*id).into());
+                    let broker = machines(layout).map(|(id, _)| id).find(|id| target == (*id).into());
                     let place = Bounds { x: place.right() - button::WIDTH, width: button::WIDTH, ..place };
                     slots.extend(broker.map(|id| (Slot::Crash(id), place)));
                 }
@@ -81,23 +95,24 @@ impl Stage {
                 }
             }
         }
-        let trips = frame.messages.iter().filter_map(|message| Trip::of(message, frame, &layout)).collect();
-        let mut stage = Stage { area, trips, layout, shapes, cursors, slots };
-        stage.hang_link_controls(toy, frame);
-        stage.add_machine_slots(frame);
+        let trips = frame.messages.iter().filter_map(|message| traffic::trip(message, frame, layout)).collect();
+        let (viewport, obstacles, records) = (layout.viewport(), Obstacles::default(), Vec::new());
+        let mut stage = Stage { area, viewport, shapes, cursors, trips, obstacles, slots, close_up: None, records };
+        stage.hang_link_controls(toy, frame, layout);
+        stage.add_machine_slots(frame, layout);
         stage
     }
 
     /// They are in the writer's flank, level with the last broker.
-    fn hang_link_controls(&mut self, toy: &Toy, frame: &Frame) {
-        let Some(writer) = self.layout.bodies.iter().find(|body| body.is_in_flank) else { return };
-        let Some(broker) = self.layout.bodies.iter().rfind(|body| body.has_logs) else { return };
+    fn hang_link_controls(&mut self, toy: &Toy, frame: &Frame, layout: &Layout) {
+        let Some(writer) = layout.bodies.iter().find(|body| body.is_in_flank) else { return };
+        let Some(broker) = layout.bodies.iter().rfind(|body| body.has_logs) else { return };
         let Host::Node(id) = broker.host else { return };
         for (index, control) in toy.controls.iter().enumerate().filter(|(_, control)| control.on == Site::Link) {
             let height = controls::sizes(control).last().map_or(0.0, |size| size.height.into());
             let place = rect(writer.bounds.x, broker.bounds.y - height / 2.0, writer.bounds.width, height);
             let from = point(place.right(), place.center().y);
-            let drawn = wires::drawn(frame, &self.layout).into_iter().map(|(wire, route)| (wire.link, route));
+            let drawn = wires::drawn(frame, layout).into_iter().map(|(wire, route)| (wire.link, route));
             let own = drawn.filter(|(link, _)| wires::is_between_brokers(*link) && [link.from, link.to].contains(&id));
             let points = own.flat_map(|(_, route)| (0..=40_u8).map(move |step| route.at(f64::from(step) / 40.0)));
             let to = points.min_by(|a, b| (a.y - from.y).abs().total_cmp(&(b.y - from.y).abs()));
@@ -109,9 +124,9 @@ impl Stage {
     }
 
     /// A machine is pressed on its band, as far as nothing else is there.
-    fn add_machine_slots(&mut self, frame: &Frame) {
+    fn add_machine_slots(&mut self, frame: &Frame, layout: &Layout) {
         let taken = Vec::from_iter(self.slots.iter().filter(|it| !matches!(it.0, Slot::Wire(_))).map(|it| it.1));
-        let machines = machines(&self.layout).map(|(id, mut band)| {
+        let machines = machines(layout).map(|(id, mut band)| {
             for other in &taken {
                 if other.overlaps(band) {
                     band.width = other.x - band.x - 2.0;
@@ -123,14 +138,21 @@ impl Stage {
         self.slots.splice(..0, machines);
     }
 
+    /// From the shapes' units to the toy's box.
+    #[must_use]
+    pub fn place(&self, bounds: Bounds) -> Bounds {
+        bounds.scaled(self.viewport.scale).moved(point(self.area.x, self.area.y))
+    }
+
+    pub(super) fn fits(&self) -> bool {
+        self.viewport.width <= self.area.width + 0.5 && self.viewport.height <= self.area.height + 0.5
+    }
+
     /// Each message as far along as this time says. Without a time, it is in the middle of its way.
     #[must_use]
     pub fn traffic(&self, clock_ms: Option<f64>, scroll_px: f64) -> Vec<Shape> {
         let progress = |trip: &Trip| clock_ms.map_or(0.5, |ms| trip.progress(ms));
-        self.trips
-            .iter()
-            .flat_map(|trip| trip.shapes(progress(trip), scroll_px, &self.layout, &Obstacles::default()))
-            .collect()
+        self.trips.iter().flat_map(|trip| trip.shapes(progress(trip), scroll_px, &self.obstacles)).collect()
     }
 }
 

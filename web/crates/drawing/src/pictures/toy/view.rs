@@ -15,6 +15,7 @@ use crate::paint::element::number;
 use crate::paint::shape::{Bounds, rect};
 use crate::paint::svg_text;
 use crate::paint::viewport::Viewport;
+use crate::pictures::close_up::Fit;
 
 /// A lower box is one that hasn't been laid out yet.
 const HEIGHT_MIN: f64 = 64.0;
@@ -28,13 +29,14 @@ pub fn toy_view(
     frame: Signal<Arc<ToyFrame>>,
     clock_ms: Signal<f64>,
     slots: RwSignal<Vec<(Slot, Bounds)>>,
+    close_up: Box<dyn Fn(Bounds, Option<Fit>) -> Option<Stage>>,
 ) -> AnyView {
-    let count = frame.read_untracked().worlds.iter().filter(|world| world.stage.is_some() && !IS_PRERENDER).count();
+    let count = if IS_PRERENDER { 0 } else { frame.read_untracked().worlds.len() };
     // The first host takes over the machines of the picture before it.
     let (stages, host) = (Vec::from_iter((0..count).map(|_| Host::animated())), Host::animated());
     let stills = |index: usize| {
-        let size = (STILL_WIDTHS[index], usual_height(&toy, STILL_WIDTHS[index]));
-        still(&ToyPicture::new(&toy, &frame.get(), size), clock_ms.get(), label)
+        let size = (STILL_WIDTHS[index], usual_height(STILL_WIDTHS[index]));
+        still(&ToyPicture::new(&toy, &frame.get(), size, &*close_up), clock_ms.get(), label)
     };
     let readout = host.view(&stills, None);
     let boxes = stages.iter().map(|host| {
@@ -44,7 +46,7 @@ pub fn toy_view(
     let size = Memo::new(move |_| host.size.get().map(|size| (size.width, size.height_to_fill)));
     Effect::new(move |shown: Option<Option<(ToyPicture, Arc<ToyFrame>)>>| {
         let (frame, clock_ms, (width, height)) = (frame.get(), clock_ms.get(), size.get()?);
-        let size = (width, height.unwrap_or_else(|| usual_height(&toy, width)).floor());
+        let size = (width, height.unwrap_or_else(|| usual_height(width)).floor());
         if size.1 < HEIGHT_MIN || stages.iter().any(|host| host.size.read().is_none()) {
             return None;
         }
@@ -53,11 +55,11 @@ pub fn toy_view(
         let (picture, changes) = match shown.flatten().filter(goes_on) {
             Some((picture, earlier)) if Arc::ptr_eq(&earlier, &frame) => (picture, None),
             Some((mut picture, _)) => {
-                let has_changed = picture.update(&toy, &frame);
+                let has_changed = picture.update(&toy, &frame, &*close_up);
                 let transition = if wants_transitions() { Transition::Play(SPEED) } else { Transition::Glide };
                 (picture, Some((transition, has_changed)))
             }
-            None => (ToyPicture::new(&toy, &frame, size), Some((Transition::Cut, true))),
+            None => (ToyPicture::new(&toy, &frame, size, &*close_up), Some((Transition::Cut, true))),
         };
         if let Some((transition, _)) = changes {
             let scale = picture.scale;
@@ -81,8 +83,8 @@ pub fn toy_view(
 }
 
 /// Where the page doesn't give it one.
-fn usual_height(toy: &Toy, width: f64) -> f64 {
-    if toy.picture.close_up.is_some() { 96.0 } else { (0.65 * width).max(400.0) }
+fn usual_height(width: f64) -> f64 {
+    (0.65 * width).max(400.0)
 }
 
 fn show(host: Host, stage: &Stage, scale: f64, transition: Transition) {
@@ -92,7 +94,7 @@ fn show(host: Host, stage: &Stage, scale: f64, transition: Transition) {
             set_style_px(&element, name, px);
         }
     }
-    let (shapes, viewport) = (stage.shapes.clone(), stage.layout.viewport().zoomed(scale));
+    let (shapes, viewport) = (stage.shapes.clone(), stage.viewport.zoomed(scale));
     host.update(|surface| surface.show(Picture { shapes, viewport, ..Picture::default() }, transition));
 }
 
@@ -103,12 +105,13 @@ pub fn still(picture: &ToyPicture, clock_ms: f64, label: &str) -> String {
     let whole = rect(0.0, 0.0, width / picture.scale, height / picture.scale);
     let mut parts =
         vec![(rect(0.0, 0.0, width, height), picture.scale, svg_text::of_shapes(&picture.readout, whole, label))];
-    for stage @ Stage { layout, .. } in &picture.stages {
-        let shapes =
-            [stage.shapes.clone(), stage.cursors.clone(), stage.traffic(Some(clock_ms), layout.scroll_px)].concat();
-        let viewport = rect(layout.scroll_px, 0.0, layout.width_px, layout.height_px);
-        let svg = svg_text::document(&shapes, viewport, Some(layout.clip_window()), label);
-        parts.push((stage.area.scaled(picture.scale), picture.scale * layout.fit.scale(), svg));
+    for stage in &picture.stages {
+        let Viewport { width, height, scroll, insets: [left, right], .. } =
+            stage.viewport.zoomed(1.0 / stage.viewport.scale);
+        let shapes = [stage.shapes.clone(), stage.cursors.clone(), stage.traffic(Some(clock_ms), scroll)].concat();
+        let window = rect(left, 0.0, width - left - right, height);
+        let svg = svg_text::document(&shapes, rect(scroll, 0.0, width, height), Some(window), label);
+        parts.push((stage.area.scaled(picture.scale), picture.scale * stage.viewport.scale, svg));
     }
     let groups = parts.into_iter().map(|(area, scale, svg)| {
         format!("<g transform=\"translate({} {}) scale({})\">{svg}</g>", number(area.x), number(area.y), number(scale))

@@ -4,6 +4,7 @@ use kafka_lab_analysis::cast::Cast;
 use kafka_lab_picture::close_up::{Entry, EntryState, Fences, Ledger};
 
 use super::super::drawing::{BAND, Drawing, PADDING, around};
+use super::super::ways::Landing;
 use super::layout::{CELL, INPUT_ROW, Layout};
 use super::{TRANSACTION, add_route};
 use crate::kit::machine::{self, Band, Icon};
@@ -94,6 +95,8 @@ pub(super) fn entry(key: String, at: Point, it: &Entry, cell: Bounds) -> Shape {
 /// Adds the records and markers that fit, without their track. With `has_words`, a record's state is named under it.
 pub(super) fn add_log(drawing: &mut Drawing, ledger: &Ledger, area: Bounds, origin: Point, has_words: bool) -> Columns {
     let (columns, cell) = (columns(ledger, area), cell(area.height));
+    let slot = cell.moved(point(border(&columns, i64::MAX) + 3.0, area.y));
+    drawing.landings.push(Landing { partition: ledger.partition, holder: None, log: area, slot });
     for &(offset, x) in &columns {
         let (key, at) = (format!("record/{}/{offset}", ledger.name), point(x, area.y));
         if let Some(it) = ledger.entries.iter().find(|it| it.offset == offset) {
@@ -101,7 +104,7 @@ pub(super) fn add_log(drawing: &mut Drawing, ledger: &Ledger, area: Bounds, orig
             drawing.add_record_button(ledger.partition, offset, name.trim_end(), cell.moved(at));
             let word = if it.state == EntryState::Open || !has_words { "" } else { it.state.word() };
             let word = label(cell.center().x, cell.height + 18.0, word.into(), "tone-text").centred();
-            drawing.add_arrival(Some(origin), entry(key, at, it, cell).text(word));
+            drawing.add_from(Some(origin), entry(key, at, it, cell).text(word));
         } else if let Some((_, aborts)) = ledger.markers.iter().find(|(at, _)| *at == offset) {
             let shape = record::marker(Shape::new(key, point(x + 9.0, area.center().y), ""), around(9.5), *aborts);
             drawing.add_record_button(ledger.partition, offset, "marker", around(12.0).moved(shape.at));

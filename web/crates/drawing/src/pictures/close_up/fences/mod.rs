@@ -7,11 +7,14 @@ mod requests;
 
 use kafka_lab_picture::close_up::{Fences, Program, Progress, Transaction};
 use kafka_lab_picture::cluster::Health;
+use kafka_lab_play::toy::Site;
 
 use self::layout::Layout;
 pub(super) use self::layout::width_wanted;
 use super::drawing::{BAND, Drawing, PADDING, Status, owner, style};
+use super::seats::SEAT_GAP;
 use super::tight::Tightness;
+use super::ways::Client;
 use crate::kit::machine::{Icon, SPACE};
 use crate::kit::record;
 use crate::kit::wire::{self, Curve, Route};
@@ -28,10 +31,11 @@ pub(super) fn draw(fences: &Fences, mut drawing: Drawing) -> Drawing {
     }
     drawing.stand_for("coordinator", drawing.wiring.transaction_coordinator);
     drawing.stand_for("group", drawing.wiring.group_coordinator);
-    if drawing.tightness > Tightness::Full {
+    let layout = Layout::new(fences, &drawing);
+    // The narrow layout has no room for a toy's controls.
+    if drawing.tightness > Tightness::Full || drawing.is_flowing() && !layout.is_wide {
         return compact::draw(fences, drawing);
     }
-    let layout = Layout::new(fences, &drawing);
     logs::add_input(&mut drawing, fences, &layout);
     let open = logs::add_output(&mut drawing, fences, &layout);
     if let Some(source) = &fences.source {
@@ -43,6 +47,7 @@ pub(super) fn draw(fences: &Fences, mut drawing: Drawing) -> Drawing {
         };
         let ends = (owner(source), drawing.wiring.host(fences.input.partition));
         drawing.add_curve("wire/source", curve, "cv-producer", ends);
+        drawing.add_way(Client::AnyProducer, fences.input.partition, curve.route(), None);
     }
     if layout.has_transactions {
         add_coordinators(&mut drawing, fences, &layout);
@@ -54,6 +59,7 @@ pub(super) fn draw(fences: &Fences, mut drawing: Drawing) -> Drawing {
         add_wires(&mut drawing, fences, program, *area, &layout);
     }
     fences.gates.iter().for_each(|gate| requests::add_gate(&mut drawing, fences, gate, &layout));
+    _ = add_seats(&mut drawing, &layout);
     let is_about_offset = requests::add_requests(&mut drawing, fences, &layout) || fences.pending.is_some();
     let (top, bottom) = if is_about_offset {
         (layout.output.y + 80.0, layout.group.bottom())
@@ -61,6 +67,21 @@ pub(super) fn draw(fences: &Fences, mut drawing: Drawing) -> Drawing {
         (layout.output.y - 90.0, layout.output.bottom())
     };
     Drawing { height: layout.height, focus: Some(rect(0.0, top, drawing.width, bottom + 4.0 - top)), ..drawing }
+}
+
+/// A toy's controls hang under the first program, and above its wire.
+fn add_seats(drawing: &mut Drawing, layout: &Layout) -> Option<()> {
+    let (program, right) = (*layout.programs.first()?, layout.output.x - 2.0 * PADDING);
+    drawing.add_seats(
+        Site::Readers,
+        rect(program.x, program.bottom() + 4.0 * SEAT_GAP, right - program.x, 0.0),
+        program,
+    );
+    let port = layout.port(program, false);
+    let wire = rect(port.x + SEAT_GAP, port.y, right - port.x, 0.0);
+    let height = drawing.seat_height(Site::Link, wire.width);
+    drawing.add_seats(Site::Link, Bounds { y: wire.y - 3.0 * SEAT_GAP - height, ..wire }, wire);
+    Some(())
 }
 
 fn look(program: &Program) -> (&'static str, Icon) {
@@ -121,6 +142,7 @@ fn add_wires(drawing: &mut Drawing, fences: &Fences, program: &Program, area: Bo
     if program.is_reading {
         let ends = (owner(&program.reader), drawing.wiring.host(fences.input.partition));
         drawing.add_wire(with_ports(format!("reads/{id}"), &reads, "cv-consumer"), |t| reads.at(t), ends);
+        drawing.add_way(Client::Node(owner(&program.reader).unwrap_or(id.into())), fences.input.partition, reads, None);
     }
     let [records, offsets] = [false, true].map(|is_offset| layout.port(area, is_offset));
     let coordinator = point(layout.coordinator.x, layout.coordinator.y + BAND / 2.0);
@@ -146,6 +168,9 @@ fn add_wires(drawing: &mut Drawing, fences: &Fences, program: &Program, area: Bo
         let route = Route::new(from, &via, to, 12.0);
         let shape = with_ports(format!("{name}/{id}"), &route, wire_class(program, class));
         drawing.add_wire(shape, |t| route.at(t), (Some(id.into()), broker));
+        if name == "records" {
+            drawing.add_way(Client::Node(id.into()), fences.output.partition, route, None);
+        }
     }
 }
 

@@ -107,6 +107,7 @@ pub(super) fn add_requests(drawing: &mut Drawing, fences: &Fences, layout: &Layo
             let (is_offset, spot) = (request.is_offset(), layout.on_wire(*area, request.is_offset()));
             let front = |fence| layout.wall(fence) - point(STANDOFF, 0.0);
             let at = match request.progress {
+                _ if is_travelling(drawing, request) => None,
                 Progress::Sent | Progress::Delayed | Progress::Lost => has_room.then_some(spot),
                 Progress::Arrived => Some(front(if is_offset { Fence::Generation } else { Fence::Epoch })),
                 Progress::Stopped(fence) => Some(front(fence)),
@@ -118,13 +119,19 @@ pub(super) fn add_requests(drawing: &mut Drawing, fences: &Fences, layout: &Layo
                     Shape { at, ..stamped(request, fences, layout.is_wide) },
                 );
             }
-            let reply = reply(request).filter(|_| has_room).map(|shape| Shape { at: spot, ..shape });
+            let reply = reply(drawing, request).filter(|_| has_room).map(|shape| Shape { at: spot, ..shape });
             has_room &= layout.is_wide || at != Some(spot) && reply.is_none();
             has_offset |= is_offset && at.is_some_and(|at| at != spot);
             reply.into_iter().for_each(|shape| drawing.add_from(Some(layout.entrance(is_offset)), shape));
         }
     }
     has_offset
+}
+
+/// Where traffic flows, a record that is on its way is placed by the clock.
+pub(super) fn is_travelling(drawing: &Drawing, request: &Request) -> bool {
+    let is_under_way = matches!(request.progress, Progress::Sent | Progress::Delayed | Progress::Arrived);
+    drawing.is_flowing() && is_under_way && !request.is_offset()
 }
 
 /// A request's record or offset, with `face` around its place, and the word for its trouble.
@@ -170,9 +177,10 @@ fn stamped(request: &Request, fences: &Fences, is_wide: bool) -> Shape {
 }
 
 /// The reply to a request that was stopped stays in view, because it is the point.
-pub(super) fn reply(request: &Request) -> Option<Shape> {
+pub(super) fn reply(drawing: &Drawing, request: &Request) -> Option<Shape> {
     let (words, class) = match (request.reply?, request.progress) {
         ((_, Progress::Lost), _) => ("reply lost", "tone-danger"),
+        ((_, Progress::Sent), _) if drawing.is_flowing() => return None,
         ((true, Progress::Arrived), Progress::Handled) => return None,
         ((true, _), _) => ("acknowledged", "tone-good"),
         ((false, _), _) => ("refused", "tone-danger"),

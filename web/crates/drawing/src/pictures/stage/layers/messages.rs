@@ -6,6 +6,7 @@ use kafka_lab_play::actions::Target;
 use kafka_lab_sim::command::Link;
 
 use crate::kit::button;
+use crate::kit::trip::key;
 use crate::kit::wire::Route;
 use crate::kit::{key_fill, record};
 use crate::paint::key::Key;
@@ -60,7 +61,7 @@ pub fn place(
         let area = shape.target.as_ref()?.hit;
         let limits = rect(1.0 - area.x, -area.y, layout.width_px - area.width - 2.0, layout.height_px - area.height);
         let margin = (20.0 / route.length()).min(0.3);
-        let span = [margin, if meets_cut(message, frame) { SHORT_OF_CUT.max(margin) } else { 1.0 - margin }];
+        let span = [margin, if message.meets_cut(&frame.wires) { SHORT_OF_CUT.max(margin) } else { 1.0 - margin }];
         let flight = Flight { key, message: message.clone(), route, span, limits };
         shape.at = flight.at(progress(message));
         Some(flight)
@@ -128,23 +129,11 @@ fn obstacles(shapes: &[Shape], layout: &Layout) -> Vec<Bounds> {
     areas
 }
 
-/// Its link is cut in the direction that it travels.
-pub(super) fn meets_cut(message: &FlyingMessage, frame: &Frame) -> bool {
-    let way = Link { from: message.id.from, to: message.id.to };
-    frame.wires.iter().any(|wire| (wire.link == way && wire.there.cut) || (wire.link.back() == way && wire.back.cut))
-}
-
 /// The messages that are on the stage, each with its way.
 fn drawn<'a>(frame: &'a Frame, layout: &'a Layout) -> impl Iterator<Item = (&'a FlyingMessage, Route)> {
     // Traffic that flows is drawn for each instant.
     let seen = frame.messages.iter().filter(|message| !message.routine && layout.flow.is_none());
     seen.filter_map(|message| Some((message, routing::between(message.id.from, message.id.to, layout)?)))
-}
-
-/// One message may go to several lanes.
-pub(super) fn key(message: &FlyingMessage) -> String {
-    let lane = message.lane.map_or_else(String::new, |lane| format!("/{lane}"));
-    format!("message/{}{lane}", message.id)
 }
 
 /// A message wears the colour of its sender.

@@ -2,6 +2,7 @@
 //! programs' wires run down a gutter at the left, where requests wait.
 
 use kafka_lab_picture::close_up::{EntryState, Fence, Fences, Progress};
+use kafka_lab_play::toy::Site;
 
 use super::super::super::drawing::Drawing;
 use super::super::super::tight::{GAP, Tightness, share, stretch};
@@ -24,6 +25,8 @@ pub(super) struct Layout {
     pub input: Bounds,
     pub is_input_folded: bool,
     pub programs: Vec<Bounds>,
+    /// A toy's controls for the programs are in a foot that they share.
+    pub seats: Bounds,
     /// These three join the picture with the first transaction.
     pub readers: Bounds,
     pub coordinator: Bounds,
@@ -61,7 +64,7 @@ impl Layout {
         let when = |is_there: bool, length: (f64, f64)| if is_there { length } else { (0.0, 0.0) };
         let has_group = has_transactions && !is_group_folded;
         let lengths = [
-            (7.0, 20.0),
+            if drawing.is_flowing() { (20.0, 34.0) } else { (7.0, 20.0) },
             (34.0, 42.0),
             (12.0, 34.0),
             (22.0, 30.0),
@@ -72,7 +75,8 @@ impl Layout {
             when(has_group, (5.0, 10.0)),
             when(has_group, (OFFSETS + 22.0, OFFSETS + 44.0)),
         ];
-        let fixed = 2.0 + 32.0 + COUNTERS + (CELL - 4.0) + 3.0;
+        let seats = drawing.seat_height(Site::Readers, width);
+        let fixed = seats + 2.0 + 32.0 + COUNTERS + (CELL - 4.0) + 3.0;
         let mut spare = drawing.room - fixed - lengths.iter().map(|(least, _)| least).sum::<f64>();
         if drawing.tightness == Tightness::Bare {
             spare = spare.max(AIR);
@@ -91,7 +95,7 @@ impl Layout {
         let places = share(line(top.bottom() + gap, program), &vec![0.0; fences.programs.len().max(2)]);
         let gutter = (width * 0.27).clamp(cell + 62.0, 150.0);
         let column = |y, height| rect(top.x + gutter, y, width - gutter, height);
-        let output = column(places[0].bottom() + channel, band + COUNTERS + cell + foot);
+        let output = column(places[0].bottom() + seats + channel, band + COUNTERS + cell + foot);
         let coordinator = column(output.bottom() + tie_gap + tie, coordinator);
         let group = match has_group {
             true => column(coordinator.bottom() + group_gap, group + cell - (CELL - 4.0)),
@@ -105,6 +109,7 @@ impl Layout {
             input: head.input,
             is_input_folded: head.is_input_folded,
             programs: places[..fences.programs.len()].to_vec(),
+            seats: line(places[0].bottom(), seats),
             readers: vacancy.or(head.readers).unwrap_or_default(),
             are_readers_folded: vacancy.is_none() && head.are_readers_folded,
             coordinator,

@@ -5,9 +5,12 @@ mod traffic;
 
 use kafka_lab_picture::close_up::{Entry, EntryState, Fences, Program};
 use kafka_lab_picture::cluster::{Health, Tone};
+use kafka_lab_play::toy::Site;
 
 use self::layout::Layout;
 use super::super::drawing::Drawing;
+use super::super::seats::SEAT_GAP;
+use super::super::ways::Client;
 use super::{TIE, TRANSACTION, add_coordinator_band, add_offsets, logs, look};
 use crate::kit::machine::{self, Band, FOLDED, Icon, ROW_PADDING};
 use crate::kit::wire::{self, Route};
@@ -22,6 +25,7 @@ pub(super) fn draw(fences: &Fences, mut drawing: Drawing) -> Drawing {
     let layout = Layout::new(fences, &drawing);
     traffic::add_wires(&mut drawing, fences, &layout);
     add_head(&mut drawing, fences, &layout);
+    let bottom = add_seats(&mut drawing, &layout);
     for (program, area) in fences.programs.iter().zip(&layout.programs) {
         add_program(&mut drawing, program, *area);
     }
@@ -35,7 +39,24 @@ pub(super) fn draw(fences: &Fences, mut drawing: Drawing) -> Drawing {
     if !fences.transactions.is_empty() && !layout.is_group_folded {
         traffic::add_lane(&mut drawing, fences, &layout, true);
     }
-    Drawing { height: layout.height, focus: Some(layout.output), ..drawing }
+    Drawing { height: layout.height.max(bottom), focus: Some(layout.output), ..drawing }
+}
+
+/// A toy's controls are in the programs' foot, and under the end of their wire. Returns where they end.
+fn add_seats(drawing: &mut Drawing, layout: &Layout) -> f64 {
+    let (foot, entrance) = (layout.seats, layout.entrance(false));
+    if foot.height > 0.0 {
+        let tray = rect(0.0, -machine::RADIUS, foot.width, foot.height + machine::RADIUS);
+        let shape = Shape::new("foot".into(), point(foot.x, foot.y), "cv-producer");
+        drawing.add(shape.rect(tray, machine::RADIUS, "machine-band"));
+        drawing.add_seats(Site::Readers, foot.moved(point(0.0, SEAT_GAP / 2.0)), foot);
+    }
+    let wire = rect(layout.trunk_x - machine::SPACE, entrance.y, entrance.x - layout.trunk_x, 0.0);
+    let top = entrance.y + layout.cell / 2.0 + traffic::VERDICT_HEIGHT + SEAT_GAP;
+    let area = rect(foot.x, top, entrance.x - foot.x - 2.0, 0.0);
+    let height = drawing.seat_height(Site::Link, area.width);
+    drawing.add_seats(Site::Link, area, wire);
+    if height > 0.0 { top + height } else { 0.0 }
 }
 
 /// A line that is no link between two processes.
@@ -47,6 +68,8 @@ fn add_head(drawing: &mut Drawing, fences: &Fences, layout: &Layout) {
     let (ledger, input) = (&fences.input, layout.input);
     if let Some((source, area)) = fences.source.as_ref().zip(layout.source) {
         drawing.add_chip(source, area, drawing.is_idle(source));
+        let [from, to] = [area.right(), input.x].map(|x| point(x, area.center().y));
+        drawing.add_way(Client::AnyProducer, ledger.partition, Route::new(from, &[], to, 0.0), None);
     }
     if layout.is_input_folded {
         let ((class, icon), note) = logs::broker(ledger, &drawing.cast);

@@ -3,6 +3,7 @@
 use kafka_lab_picture::close_up::{Fence, Fences, Progress, Request};
 
 use super::super::super::drawing::Drawing;
+use super::super::super::ways::Client;
 use super::super::{requests, wire_class};
 use super::layout::Layout;
 use super::{READER_WIDTH, add_line};
@@ -11,7 +12,7 @@ use crate::kit::wire::Route;
 use crate::paint::shape::{Bounds, Shape, TextStyle, label, point, rect};
 use crate::pictures::close_up::drawing::owner;
 
-const VERDICT_HEIGHT: f64 = 38.0;
+pub(super) const VERDICT_HEIGHT: f64 = 38.0;
 
 /// Each program's wires join one trunk, which branches to the output and to the group's coordinator.
 pub(super) fn add_wires(drawing: &mut Drawing, fences: &Fences, layout: &Layout) {
@@ -19,7 +20,7 @@ pub(super) fn add_wires(drawing: &mut Drawing, fences: &Fences, layout: &Layout)
     // Where they share the trunk, a wire that is in use lies on top.
     programs.sort_by_key(|(program, _)| wire_class(program, "").is_empty());
     for (program, area) in programs {
-        let from = point(area.x + layout.trunk_x - layout.programs[0].x, area.bottom());
+        let from = point(area.x + layout.trunk_x - layout.programs[0].x, area.bottom() + layout.seats.height);
         let y = from.y.midpoint(layout.output.y) + 1.0;
         let has_offsets = program.is_transactional && !fences.transactions.is_empty() && !layout.is_group_folded;
         for (name, is_offset) in [("offsets", true), ("records", false)].into_iter().skip(usize::from(!has_offsets)) {
@@ -29,12 +30,16 @@ pub(super) fn add_wires(drawing: &mut Drawing, fences: &Fences, layout: &Layout)
             let broker = if is_offset { drawing.wiring.group_coordinator } else { drawing.host() };
             let (key, ends) = (format!("{name}/{}", program.id), (Some(program.id.into()), broker));
             drawing.add_route(&key, &route, wire_class(program, "cv-producer"), ends);
+            if !is_offset {
+                drawing.add_way(Client::Node(program.id.into()), fences.output.partition, route, None);
+            }
         }
         let x = (area.right() - READER_WIDTH / 2.0).min(layout.input.right() - 16.0).max(layout.input.x + 16.0);
         if program.is_reading && (area.x + 8.0..area.right() - 8.0).contains(&x) {
             let route = Route::new(point(x, layout.input.bottom()), &[], point(x, area.y), 0.0);
             let ends = (owner(&program.reader), drawing.wiring.host(fences.input.partition));
             drawing.add_route(&format!("reads/{}", program.id), &route, "cv-consumer", ends);
+            drawing.add_way(Client::Node(ends.0.unwrap_or(program.id.into())), fences.input.partition, route, None);
         }
     }
     if !fences.transactions.is_empty() && layout.readers.y > layout.input.bottom() {
@@ -81,6 +86,7 @@ pub(super) fn add_lane(drawing: &mut Drawing, fences: &Fences, layout: &Layout, 
     let (mut taken, mut is_stamped) = (Vec::new(), false);
     for (request, program) in &all {
         let places = match request.progress {
+            _ if requests::is_travelling(drawing, request) => continue,
             Progress::Sent | Progress::Delayed | Progress::Lost => vec![spot, front(first)],
             Progress::Arrived => vec![front(first)],
             Progress::Stopped(fence) => vec![front(fence)],
@@ -101,7 +107,7 @@ pub(super) fn add_lane(drawing: &mut Drawing, fences: &Fences, layout: &Layout, 
     let has_verdict = add_verdict(drawing, fences, layout, is_offset);
     // A verdict already says that a request was refused.
     let is_told = |it: &Request| has_verdict && (is_offset || matches!(it.reply, Some((false, _))));
-    let replies = all.iter().filter(|(it, _)| !is_told(it)).filter_map(|(it, _)| requests::reply(it));
+    let replies = all.iter().filter(|(it, _)| !is_told(it)).filter_map(|(it, _)| requests::reply(drawing, it));
     if let Some(reply) = { replies }.next_back() {
         let at = if taken.is_empty() { spot } else { spot - point(0.0, half + 15.0) };
         drawing.add_from(Some(entrance), Shape { at, ..reply });
