@@ -161,7 +161,7 @@ test("after launch a change is a migration, also after a reload, and going back 
   await page.reload();
   assert.deepEqual(await attack(page), ["ordered"]);
   await button(page, "Watch it happen").click();
-  await page.locator(".design-wrong").first().waitFor();
+  await page.locator(".record-wrong").first().waitFor();
   await button(page, "Back to the design").click();
   await button(page, "Hint").click();
   await row(page, "ordered").filter({ hasText: /from 24 to 36 partitions.*go back to before launch/s }).waitFor();

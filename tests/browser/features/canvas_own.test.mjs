@@ -106,6 +106,6 @@ test("a standby shows which records are missing when the source region is lost",
   await page.getByRole("button", { name: /^standby region/ }).click();
   await button(page, "Lose the source region").click();
   await page.locator(".design-harm", { hasText: "missing" }).waitFor();
-  assert.ok(await page.locator(".design-missing").count() > 0);
+  assert.ok(await page.locator(".cell-lost").count() > 0);
   await closeClean(page);
 });

@@ -33,9 +33,8 @@ fn problems(game: &Game, size: (f64, f64)) -> Vec<String> {
         |it: &Bounds| it.x >= 0.0 && it.y >= 0.0 && it.right() <= whole.width && it.bottom() <= whole.height;
     problems.extend(things.iter().filter(|(_, it)| !is_inside(it)).map(|(name, _)| format!("{name} is cut off")));
     problems.extend(collisions(&things));
-    let wanted: usize = game.toy().controls.iter().map(|it| if it.world.is_some() { 1 } else { stages.len() }).sum();
-    let placed = slots.iter().filter(|(slot, _)| matches!(slot, Slot::Control(_))).count();
-    problems.extend((placed != wanted).then(|| "a control has no place".to_owned()));
+    let is_placed = |index| slots.iter().any(|(slot, _)| *slot == Slot::Control(index));
+    problems.extend((!(0..game.toy().controls.len()).all(is_placed)).then(|| "a control has no place".to_owned()));
     for shapes in stages.iter().map(|stage| &stage.shapes).chain([&readout]) {
         let keys = BTreeSet::from_iter(shapes.iter().map(|shape| &shape.key));
         problems.extend((keys.len() < shapes.len()).then(|| "two shapes have one key".to_owned()));

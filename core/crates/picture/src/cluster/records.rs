@@ -18,7 +18,7 @@ pub enum RecordKind {
 }
 
 impl RecordKind {
-    fn of(log: &ReplicaLog, stored: &StoredBatch) -> Self {
+    pub(crate) fn of(log: &ReplicaLog, stored: &StoredBatch) -> Self {
         let (attributes, producer) = (stored.batch.attributes, stored.batch.producer_id);
         if !attributes.is_transactional() {
             return RecordKind::Plain;

@@ -184,8 +184,7 @@ fn without_doubtful_losses(mut frame: Frame) -> Frame {
 
 pub(super) fn tape(view: PartitionView<'_>, broker: BrokerView<'_>, current: &Current<'_>, window: Window) -> Tape {
     let shown = || broker.log.batches_from(window.from).take_while(|batch| window.shows(batch));
-    let transactions = transactions::Seen::of(view.world, broker);
-    let cells = shown().flat_map(|batch| transactions.mark(batch, cells(view.world, batch, broker)));
+    let cells = shown().flat_map(|batch| transactions::mark(&broker.log, batch, cells(view.world, batch, broker)));
     let leads = matches!(broker.role, Role::Leader(_));
     let standing = current.standing(broker);
     let reference = current.reference();
@@ -208,7 +207,7 @@ pub(super) fn tape(view: PartitionView<'_>, broker: BrokerView<'_>, current: &Cu
         epochs: epochs(shown().map(AsRef::as_ref)),
         log_start: broker.log.log_start,
         high_watermark: broker.high_watermark,
-        last_stable: transactions.last_stable(broker),
+        last_stable: view.world.has_transactions().then(|| broker.last_stable_offset()),
         log_end: broker.log.log_end(),
         compaction: compaction::view(view.world, broker, window),
         marks: reader_marks(view, broker.id, reference.map(|other| other.id)),

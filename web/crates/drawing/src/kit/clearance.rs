@@ -107,12 +107,13 @@ pub(crate) fn shrunk(shape: &Shape, scale: f64) -> Shape {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kit::record;
+    use crate::kit::record::{Face, Record};
 
     #[test]
     fn a_record_shrinks_as_it_nears_another_and_is_gone_while_it_is_under_it() {
         let at = |x| {
-            record::face(Shape::new("record".into(), point(x, 0.0), ""), rect(0.0, 0.0, 40.0, 40.0), None, None, false)
+            Record::grey(Face::Line("a"))
+                .draw(Shape::new("record".into(), point(x, 0.0), ""), rect(0.0, 0.0, 40.0, 40.0))
         };
         let obstacles = Obstacles::of([at(100.0)].iter(), Viewport::scaled(400.0, 100.0, 1.0));
         let width_at = |x| {

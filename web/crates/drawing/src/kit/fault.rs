@@ -4,34 +4,23 @@
 use kafka_lab_model::ids::Endpoint;
 use kafka_lab_picture::frame::Wire;
 
+use super::wire::Fault;
 use crate::paint::shape::{Bounds, Point, Shape, grow, point, rect};
 
-pub(crate) const CUT: &str = "wire cut";
-/// Held or slow, or about to lose a message.
-pub(crate) const AMISS: &str = "wire amiss";
-/// An end isn't running.
-pub(crate) const STALLED: &str = "wire stalled";
-
 pub(crate) fn is_cut(wire: &Wire) -> bool {
-    wire.there.cut || wire.back.cut
-}
-
-/// `None` if nothing is wrong with it.
-pub(crate) fn class(wire: &Wire) -> Option<&'static str> {
-    match () {
-        () if is_cut(wire) => Some(CUT),
-        () if wire.there.is_whole() && wire.back.is_whole() => None,
-        () => Some(AMISS),
-    }
+    Fault::of(wire) == Some(Fault::Cut)
 }
 
 fn disc(shape: Shape, glyph: &'static str) -> Shape {
     shape.rect(grow(rect(0.0, 0.0, 0.0, 0.0), 8.0), 8.0, "tone-fill").path(glyph, "badge-sign")
 }
 
-/// The sign on a wire of the class [`CUT`] or [`AMISS`].
-pub(crate) fn sign(key: String, at: Point, class: &'static str) -> Shape {
-    disc(Shape::new(key, at, class), if class == CUT { "M-3 -3l6 6m0 -6l-6 6" } else { "M-2 -3v6m4 0v-6" })
+/// The sign on a wire that is cut or amiss.
+pub(crate) fn sign(key: String, at: Point, fault: Fault) -> Shape {
+    disc(
+        Shape::new(key, at, fault.class()),
+        if fault == Fault::Cut { "M-3 -3l6 6m0 -6l-6 6" } else { "M-2 -3v6m4 0v-6" },
+    )
 }
 
 /// Whether a machine is to blame for a cut link: it is a client, or has at least as many as the other end. So when a
@@ -47,10 +36,13 @@ pub(crate) fn is_cut_off(node: Endpoint, wires: &[Wire]) -> bool {
 
 /// For a machine whose cut links aren't drawn. `name` is its part in the key.
 pub(crate) fn cut_off_badge(name: &str, machine: Bounds) -> Shape {
-    sign(format!("cut-off/{name}"), point(machine.x + 2.0, machine.y + 6.0), CUT)
+    sign(format!("cut-off/{name}"), point(machine.x + 2.0, machine.y + 6.0), Fault::Cut)
 }
 
 /// A clock, for a machine whose disk or link is slow.
 pub(crate) fn slow_badge(name: &str, machine: Bounds) -> Shape {
-    disc(Shape::new(format!("slow/{name}"), point(machine.x + 2.0, machine.y + 23.0), AMISS), "M0 -4v4l3 2")
+    disc(
+        Shape::new(format!("slow/{name}"), point(machine.x + 2.0, machine.y + 23.0), Fault::Amiss.class()),
+        "M0 -4v4l3 2",
+    )
 }

@@ -1,7 +1,10 @@
 //! A machine: a band with its icon, name and state, and a body for what it holds. It has three densities.
 
-use kafka_lab_picture::cluster::{Entity, Health, Tone};
+mod look;
 
+use kafka_lab_picture::cluster::Tone;
+
+pub use self::look::{Duty, Kind, Machine};
 use crate::paint::path::Path;
 use crate::paint::shape::{Bounds, Ink, Shape, TextStyle, label, point, rect};
 use crate::paint::text::{elide, width_px, wrap};
@@ -60,18 +63,6 @@ pub enum Icon {
 }
 
 impl Icon {
-    pub(crate) fn of(entity: Entity, health: Health) -> Icon {
-        match (health, entity) {
-            (Health::Crashed | Health::Stopped, _) => Icon::Stopped,
-            (Health::Frozen, _) => Icon::Frozen,
-            (_, Entity::Producer(_)) => Icon::Producer,
-            (_, Entity::Member(_)) => Icon::Consumer,
-            (_, Entity::Controller(_)) => Icon::Controller,
-            (_, Entity::Group(_)) => Icon::Group,
-            _ => Icon::Broker,
-        }
-    }
-
     /// 18 px wide, from tools/icons.py.
     fn path(self) -> &'static str {
         match self {
@@ -86,19 +77,6 @@ impl Icon {
             Icon::Store => include_str!("../../icons/database.path"),
             Icon::Frozen => include_str!("../../icons/snowflake.path"),
         }
-    }
-}
-
-/// The class that colours a machine's band and wires.
-pub(crate) fn class(entity: Entity, health: Health) -> &'static str {
-    match (health, entity) {
-        (Health::Crashed, _) => "cv-crashed",
-        (Health::Stopped, _) => "cv-stopped",
-        (Health::Frozen, _) => "cv-frozen",
-        (_, Entity::Producer(_)) => "cv-producer",
-        (_, Entity::Member(_)) => "cv-consumer",
-        (_, Entity::Group(_)) => "cv-group",
-        _ => "cv-server",
     }
 }
 
@@ -142,7 +120,6 @@ pub(crate) fn replace_icon(shape: &mut Shape, icon: Icon) {
     }
 }
 
-/// The radii go clockwise from the top left.
 /// The band of a shape that [`chassis`] has made.
 pub(crate) fn band_area(shape: &Shape) -> Option<Bounds> {
     let Ink::Path { path, class: "machine-band" } = shape.inks.get(2)? else { return None };
@@ -151,6 +128,7 @@ pub(crate) fn band_area(shape: &Shape) -> Option<Bounds> {
     Some(rect(shape.at.x, shape.at.y, width, height))
 }
 
+/// The radii go clockwise from the top left.
 fn rounded(width: f64, height: f64, [a, b, c, d]: [f64; 4]) -> Path {
     // How far from a corner the control points of a quarter circle are.
     const K: f64 = 0.448;

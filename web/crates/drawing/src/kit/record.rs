@@ -1,10 +1,9 @@
-//! A record, which looks the same in a producer, in flight, in a log and in a consumer.
+//! A record, which looks the same in a producer, in flight, in a log and in a consumer, and in every picture.
 
-use kafka_lab_picture::cluster::{KeyColours, KeyHash};
+use kafka_lab_picture::cluster::{KeyColours, KeyHash, RecordKind};
 use kafka_lab_picture::frame::picture::{Parcel, ParcelState, Tone};
 
-use super::key_fill::Hue;
-use crate::kit::key_fill;
+use super::key_fill::{self, Hue};
 use crate::paint::path::Path;
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, grow, label, point, rect};
 use crate::paint::text::{elide, width_px};
@@ -19,6 +18,223 @@ pub(crate) const FACE_PX_MIN: f64 = 25.0;
 /// From this width on, a record has room for a letter.
 const CHIP_PX_MAX: f64 = 19.0;
 
+/// What a picture says of a record. How much of that is drawn depends on the room.
+#[derive(Clone, Copy, Debug)]
+pub struct Record<'a> {
+    pub hue: &'static Hue,
+    pub face: Face<'a>,
+    pub state: State,
+    /// It isn't committed, or isn't acknowledged.
+    pub is_striped: bool,
+}
+
+/// What is written on a record.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Face<'a> {
+    /// A marker's value is its producer epoch.
+    Full {
+        key: Option<&'a str>,
+        value: Option<&'a str>,
+    },
+    /// Its key's initial.
+    Initial(&'a str),
+    Line(&'a str),
+    /// In the metadata log.
+    Metadata {
+        about: &'a str,
+        says: &'a str,
+    },
+    Blank,
+    /// Only its colour, unless there is room for the initial of a known key. It is a single element, as a picture can
+    /// have hundreds.
+    Swatch(Option<&'a str>),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum State {
+    Plain,
+    Tombstone,
+    /// Its transaction hasn't ended.
+    Open,
+    Aborted,
+    /// It is there twice, or came too late.
+    Wrong,
+    Lost,
+    /// It ends a transaction.
+    Marker {
+        aborts: bool,
+    },
+}
+
+impl From<RecordKind> for State {
+    fn from(kind: RecordKind) -> State {
+        match kind {
+            RecordKind::Plain | RecordKind::InCommittedTransaction => State::Plain,
+            RecordKind::InOpenTransaction => State::Open,
+            RecordKind::Aborted => State::Aborted,
+            RecordKind::CommitMarker => State::Marker { aborts: false },
+            RecordKind::AbortMarker => State::Marker { aborts: true },
+        }
+    }
+}
+
+impl<'a> Record<'a> {
+    #[must_use]
+    pub fn new(colours: &KeyColours, key: Option<&'a str>, value: Option<&'a str>) -> Self {
+        Record::coloured(key_fill::hue_in(colours, key), Face::Full { key, value })
+    }
+
+    /// With its key's initial at most.
+    #[must_use]
+    pub fn small(colours: &KeyColours, key: Option<&'a str>) -> Self {
+        Record::coloured(key_fill::hue_in(colours, key), Face::Initial(key.unwrap_or_default()))
+    }
+
+    /// One that is only known by its key's hash.
+    #[must_use]
+    pub fn hashed(colours: &KeyColours, key: Option<KeyHash>) -> Self {
+        Record::coloured(key_fill::hue_of_hash(colours, key), Face::Swatch(key.and_then(key_fill::name_of_hash)))
+    }
+
+    /// One without a key, and so without a colour.
+    #[must_use]
+    pub fn grey(face: Face<'a>) -> Self {
+        Record::coloured(key_fill::hue(None), face)
+    }
+
+    #[must_use]
+    pub fn coloured(hue: &'static Hue, face: Face<'a>) -> Self {
+        Record { hue, face, state: State::Plain, is_striped: false }
+    }
+
+    #[must_use]
+    pub fn striped(self, is_striped: bool) -> Self {
+        Record { is_striped, ..self }
+    }
+
+    #[must_use]
+    pub fn with_state(self, state: State) -> Self {
+        Record { state, ..self }
+    }
+
+    /// The classes of its key and its value.
+    #[must_use]
+    pub fn inks(self) -> [&'static str; 2] {
+        match self.state {
+            State::Lost => ["lost-word"; 2],
+            State::Tombstone => ["cell-key", "cell-value"],
+            _ if self.is_striped => ["cell-key on-stripes", "cell-value on-stripes"],
+            _ => ["cell-key on-key", "cell-value on-key"],
+        }
+    }
+
+    /// Adds it to a shape.
+    #[must_use]
+    pub fn draw(self, shape: Shape, area: Bounds) -> Shape {
+        let face = self.face_in(area);
+        let radius = RADIUS.min(area.width.min(area.height) / 4.0);
+        let shape = match (self.state, face) {
+            (State::Marker { aborts }, _) => return self.marker(shape, area, aborts),
+            (State::Tombstone, _) => return self.tombstone(shape, area, face),
+            (State::Lost, Face::Swatch(_)) => lost(shape, area, radius).path(cross(area.center(), 3.0), "cv-cross"),
+            (State::Lost, _) => lost(shape, area, radius),
+            (_, Face::Swatch(_)) if !self.is_striped => shape.rect(area, RADIUS.min(area.width / 5.0), self.hue.swatch),
+            _ => self.body(shape, area, radius),
+        };
+        let shape = self.write(shape, area, face);
+        match self.state {
+            State::Open => shape.rect(area, radius, "record-open"),
+            State::Wrong => shape.rect(area, radius, "record-wrong"),
+            State::Aborted => strike(shape, area, "aborted-strike"),
+            _ => shape,
+        }
+    }
+
+    /// As much of its face as this area has room for.
+    fn face_in(self, area: Bounds) -> Face<'a> {
+        match self.face {
+            Face::Full { key, .. } if area.width < FACE_PX_MIN => Face::Initial(key.unwrap_or_default()),
+            Face::Swatch(Some(key)) if area.width >= CHIP_PX_MAX => Face::Initial(key),
+            face => face,
+        }
+    }
+
+    fn body(self, shape: Shape, area: Bounds, radius: f64) -> Shape {
+        let (top, fill, stripes) = if self.is_striped {
+            (grow(area, -1.5), "cell-box is-striped", stripes(grow(area, -3.5)))
+        } else {
+            (Bounds { height: area.height - EDGE.min(area.height / 10.0), ..area }, self.hue.face, Path::default())
+        };
+        shape.rect(area, radius, self.hue.edge).rect(top, (radius - 1.0).max(0.0), fill).path(stripes, self.hue.stripes)
+    }
+
+    fn write(self, shape: Shape, area: Bounds, face: Face<'_>) -> Shape {
+        let line = |y, text: &str, style| {
+            label(area.center().x, y, elide(text, style, area.width - 2.0), self.inks()[0]).styled(style).centred()
+        };
+        match face {
+            Face::Full { key, value } => texts(shape, area, key, value, self.inks()),
+            Face::Initial(key) => {
+                let text = label(area.center().x, area.center().y + 3.5, initial(key, area), self.inks()[0]);
+                shape.text(text.centred())
+            }
+            Face::Line(text) => shape.text(line(area.center().y + 3.5, text, TextStyle::SmallBold)),
+            Face::Metadata { about, says } => shape
+                .text(line(area.bottom() - 21.0, about, TextStyle::Small))
+                .text(line(area.bottom() - 7.0, says, TextStyle::Bold)),
+            Face::Blank | Face::Swatch(_) => shape,
+        }
+    }
+
+    fn tombstone(self, shape: Shape, area: Bounds, face: Face<'_>) -> Shape {
+        let (it, arch) = (grow(area, -1.25), (area.height / 2.0).min(18.0));
+        let (shoulder, top) = (it.y + arch, it.y - arch / 3.0);
+        let arc = [point(it.x, top), point(it.right(), top), point(it.right(), shoulder)];
+        let outline = Path::at(it.x, it.bottom()).vertical_to(shoulder).cubic_to(arc).vertical_to(it.bottom());
+        let under_arch = (area.height - 32.0).clamp(0.0, 6.0);
+        let room = Bounds { y: area.y + under_arch, height: area.height - under_arch, ..area };
+        self.write(shape.path(outline.close(), self.hue.tombstone), room, face)
+    }
+
+    /// A diamond with C or A, and its producer epoch under it. One that is too small for a letter is solid if it commits.
+    fn marker(self, shape: Shape, area: Bounds, aborts: bool) -> Shape {
+        const EPOCH_PX: f64 = 13.0;
+        let epoch = if let Face::Full { value, .. } = self.face { value.filter(|_| area.height >= 32.0) } else { None };
+        let area = Bounds { height: area.height - epoch.map_or(0.0, |_| EPOCH_PX), ..area };
+        if area.width < CHIP_PX_MAX {
+            return shape.path(diamond(area), if aborts { "marker-diamond" } else { "marker-diamond is-solid" });
+        }
+        let line = |y, text, style| label(area.center().x, y, text, "marker-letter").styled(style).centred();
+        let letter = line(area.center().y + 4.5, if aborts { "A" } else { "C" }.to_owned(), TextStyle::SmallBold);
+        let epoch = epoch.map(|epoch| line(area.bottom() + EPOCH_PX - 2.0, format!("ep.{epoch}"), TextStyle::Small));
+        epoch.into_iter().fold(shape.path(diamond(area), "marker-diamond").text(letter), Shape::text)
+    }
+}
+
+/// The outline of a control record.
+pub(crate) fn diamond(area: Bounds) -> Path {
+    let (Point { x, y }, across) = (area.center(), (area.width / 2.0).min(14.0));
+    let down = area.height / 2.0 - if area.height > 24.0 { 2.0 } else { 0.0 };
+    Path::through(&[point(x, y - down), point(x + across, y), point(x, y + down), point(x - across, y)]).close()
+}
+
+pub(crate) fn cross(Point { x, y }: Point, radius: f64) -> Path {
+    let falling = Path::at(x - radius, y - radius).line_to(x + radius, y + radius);
+    falling.move_to(x + radius, y - radius).line_to(x - radius, y + radius)
+}
+
+fn lost(shape: Shape, area: Bounds, radius: f64) -> Shape {
+    shape.rect(grow(area, -1.0), radius, "cell-lost")
+}
+
+/// Empty if it doesn't fit. Generated keys, such as k7, all have the same initial, so they get none.
+fn initial(key: &str, area: Bounds) -> String {
+    let is_generated = key.strip_prefix('k').is_some_and(|rest| rest.parse::<u64>().is_ok());
+    let initial: String = key.chars().take(1).collect();
+    let fits = area.height >= 14.0 && width_px(&initial, TextStyle::Small) <= area.width;
+    if fits && !is_generated { initial } else { String::new() }
+}
+
 /// The class that sets a shape's colour.
 pub(crate) fn tone_class(tone: Tone) -> &'static str {
     match tone {
@@ -32,103 +248,6 @@ pub(crate) fn tone_class(tone: Tone) -> &'static str {
     }
 }
 
-/// Adds a record's box, key and value. A striped one isn't committed, or isn't acknowledged.
-pub(crate) fn face(shape: Shape, area: Bounds, key: Option<&str>, value: Option<&str>, is_striped: bool) -> Shape {
-    face_in(KeyColours::USUAL, shape, area, [key, value], is_striped)
-}
-
-/// The same in a picture that may have a compacted log.
-pub(crate) fn face_in(
-    colours: &KeyColours,
-    shape: Shape,
-    area: Bounds,
-    [key, value]: [Option<&str>; 2],
-    is_striped: bool,
-) -> Shape {
-    if area.width < FACE_PX_MIN {
-        return small_in(colours, shape, area, key, is_striped);
-    }
-    texts(blank(shape, area, key_fill::hue_in(colours, key), is_striped), area, key, value, text_classes(is_striped))
-}
-
-/// Adds a record's box alone.
-pub fn blank(shape: Shape, area: Bounds, hue: &Hue, is_striped: bool) -> Shape {
-    let radius = RADIUS.min(area.width.min(area.height) / 4.0);
-    let (top, fill, stripes) = match is_striped {
-        true => (grow(area, -1.5), "cell-box is-striped", stripes(grow(area, -3.5))),
-        false => (Bounds { height: area.height - EDGE.min(area.height / 10.0), ..area }, hue.face, Path::default()),
-    };
-    shape.rect(area, radius, hue.edge).rect(top, (radius - 1.0).max(0.0), fill).path(stripes, hue.stripes)
-}
-
-/// Adds a record that has room for its key's initial at most.
-pub(crate) fn small(shape: Shape, area: Bounds, key: Option<&str>, is_striped: bool) -> Shape {
-    small_in(KeyColours::USUAL, shape, area, key, is_striped)
-}
-
-pub(crate) fn small_in(colours: &KeyColours, shape: Shape, area: Bounds, key: Option<&str>, is_striped: bool) -> Shape {
-    // Generated keys, such as k7, all have the same initial.
-    let name = key.filter(|key| key.strip_prefix('k').is_none_or(|rest| rest.parse::<u64>().is_err()));
-    let initial: String = name.unwrap_or_default().chars().take(1).collect();
-    let fits = area.height >= 14.0 && width_px(&initial, TextStyle::Small) <= area.width;
-    let text = label(
-        area.center().x,
-        area.center().y + 3.5,
-        if fits { initial } else { String::new() },
-        text_classes(is_striped)[0],
-    );
-    blank(shape, area, key_fill::hue_in(colours, key), is_striped).text(text.centred())
-}
-
-/// Adds a record of the metadata log: what it is about, and what it says. It has no key, and so no colour.
-pub(crate) fn metadata(shape: Shape, area: Bounds, [about, says]: [&str; 2], is_striped: bool) -> Shape {
-    let line = |above, text, style| {
-        label(area.center().x, area.bottom() - above, elide(text, style, area.width - 2.0), text_classes(is_striped)[0])
-            .styled(style)
-            .centred()
-    };
-    blank(shape, area, key_fill::hue(None), is_striped).text(line(21.0, about, TextStyle::Small)).text(line(
-        7.0,
-        says,
-        TextStyle::Bold,
-    ))
-}
-
-/// Adds a record that is known by its key's hash. A tiny one is a single element, as a picture can have hundreds.
-pub(crate) fn chip(shape: Shape, area: Bounds, key: Option<KeyHash>, is_striped: bool) -> Shape {
-    chip_in(KeyColours::USUAL, shape, area, key, is_striped)
-}
-
-pub(crate) fn chip_in(
-    colours: &KeyColours,
-    shape: Shape,
-    area: Bounds,
-    key: Option<KeyHash>,
-    is_striped: bool,
-) -> Shape {
-    let hue = key_fill::hue_of_hash(colours, key);
-    match key.and_then(key_fill::name_of_hash) {
-        Some(name) if area.width >= CHIP_PX_MAX => small_in(colours, shape, area, Some(name), is_striped),
-        _ if is_striped => blank(shape, area, hue, true),
-        _ => shape.rect(area, RADIUS.min(area.width / 5.0), hue.swatch),
-    }
-}
-
-/// Adds the marker that ends a transaction.
-pub(crate) fn marker(shape: Shape, area: Bounds, aborts: bool) -> Shape {
-    let (Point { x, y }, r) = (area.center(), area.width / 6.0);
-    let sign = match aborts {
-        true => Path::at(x - r, y - r).line_to(x + r, y + r).move_to(x + r, y - r).line_to(x - r, y + r),
-        false => Path::at(x - 1.2 * r, y).line_to(x - 0.3 * r, y + r).line_to(x + 1.3 * r, y - r),
-    };
-    shape.rect(area, area.width / 2.0, "cv-marker").path(sign, "cv-marker-sign")
-}
-
-/// The classes of a key and a value.
-pub(crate) fn text_classes(is_striped: bool) -> [&'static str; 2] {
-    if is_striped { ["cell-key on-stripes", "cell-value on-stripes"] } else { ["cell-key on-key", "cell-value on-key"] }
-}
-
 fn stripes(area: Bounds) -> Path {
     let Bounds { x, y, width, height } = area;
     let diagonals = (0_u8..).map(|index| 7.0 + f64::from(index) * 11.0).take_while(|at| *at < width + height - 4.0);
@@ -138,13 +257,7 @@ fn stripes(area: Bounds) -> Path {
     })
 }
 
-pub(crate) fn texts(
-    shape: Shape,
-    area: Bounds,
-    key: Option<&str>,
-    value: Option<&str>,
-    classes: [&'static str; 2],
-) -> Shape {
+fn texts(shape: Shape, area: Bounds, key: Option<&str>, value: Option<&str>, classes: [&'static str; 2]) -> Shape {
     let room = area.width - if area.height < 40.0 { 2.0 } else { 4.0 };
     let (Point { x, y }, value) = (area.center(), value.unwrap_or("null"));
     if let Some(key) = key.filter(|_| area.height < TWO_LINES) {
@@ -170,21 +283,6 @@ pub(crate) fn texts(
         .text(label(x, y + baseline, elide(value, style, room), classes[1]).styled(style).centred())
 }
 
-/// Adds a tombstone's outline.
-pub fn headstone(shape: Shape, area: Bounds, hue: &Hue) -> Shape {
-    let (it, arch) = (grow(area, -1.25), (area.height / 2.0).min(18.0));
-    let (shoulder, top) = (it.y + arch, it.y - arch / 3.0);
-    let arc = [point(it.x, top), point(it.right(), top), point(it.right(), shoulder)];
-    let outline = Path::at(it.x, it.bottom()).vertical_to(shoulder).cubic_to(arc).vertical_to(it.bottom());
-    shape.path(outline.close(), hue.tombstone)
-}
-
-pub(crate) fn tombstone(colours: &KeyColours, shape: Shape, area: Bounds, key: Option<&str>) -> Shape {
-    let shape = headstone(shape, area, key_fill::hue_in(colours, key));
-    let arch = (area.height - 32.0).clamp(0.0, 6.0);
-    texts(shape, Bounds { y: area.y + arch, height: area.height - arch, ..area }, key, None, ["cell-key", "cell-value"])
-}
-
 /// Adds the ring around a selected record, and around each of its copies.
 pub fn highlight(shape: Shape, area: Bounds) -> Shape {
     shape.rect(grow(area, 1.0), RADIUS.min(area.width.min(area.height) / 4.0) + 1.0, "record-ring")
@@ -192,7 +290,7 @@ pub fn highlight(shape: Shape, area: Bounds) -> Shape {
 
 /// Adds a line through a record.
 pub fn strike(shape: Shape, area: Bounds, class: &'static str) -> Shape {
-    let it = grow(area, -4.0);
+    let it = grow(area, -(area.width.min(area.height) / 5.0).min(4.0));
     shape.path(Path::at(it.x, it.bottom()).line_to(it.right(), it.y), class)
 }
 
@@ -207,13 +305,8 @@ pub(crate) fn parcel(colours: &KeyColours, key: String, at: Point, parcel: &Parc
         ParcelState::Removed => "tone-quiet missing",
     };
     let shape = Shape::new(key, at, class).holding(parcel.record, Point::default());
-    let shape = face_in(
-        colours,
-        shape,
-        area,
-        [parcel.key.as_deref(), parcel.value.as_deref()],
-        parcel.state == ParcelState::Waiting,
-    );
+    let record = Record::new(colours, parcel.key.as_deref(), parcel.value.as_deref());
+    let shape = record.striped(parcel.state == ParcelState::Waiting).draw(shape, area);
     let badge = if area.height < 40.0 {
         rect(area.width - 9.0, -4.0, 20.0, 15.0)
     } else {

@@ -8,7 +8,7 @@ use kafka_lab_picture::cluster::KeyColours;
 use kafka_lab_picture::frame::FlyingMessage;
 
 use super::clearance::{self, Obstacles};
-use super::record;
+use super::record::Record;
 use super::wire::Route;
 use crate::paint::path::Path;
 use crate::paint::shape::{Bounds, Point, Role, Shape, point, rect};
@@ -114,8 +114,8 @@ impl Trip {
             if along < margin {
                 break;
             }
-            let (shape, texts) = (shape(format!("{key}/{index}"), along), [&carried.key, &carried.value]);
-            let face = record::face_in(&self.colours, shape, whole, texts.map(Option::as_deref), false);
+            let record = Record::new(&self.colours, carried.key.as_deref(), carried.value.as_deref());
+            let face = record.draw(shape(format!("{key}/{index}"), along), whole);
             // It grows as it leaves one port, and is small again at the next.
             let widest = small + 3.0 * (along.min(wire_px - along) - margin).max(0.0);
             let room = obstacles.room_for(whole.moved(face.at)).min(face.at.x.max(small) / (whole.width / 2.0));

@@ -1,5 +1,9 @@
 //! A wire: a line from port to port. Whatever is sent travels on one.
 
+use kafka_lab_model::ids::Endpoint;
+use kafka_lab_picture::frame;
+use kafka_lab_sim::command::Link;
+
 use crate::paint::path::Path;
 use crate::paint::shape::{Bounds, Point, Role, Shape, grow, point, rect};
 
@@ -7,7 +11,61 @@ use crate::paint::shape::{Bounds, Point, Role, Shape, grow, point, rect};
 const CORNERS: usize = 4;
 /// A port's usual radius.
 pub(crate) const PORT: f64 = 4.0;
+pub(crate) const UNUSED: &str = "wire unused";
 const SAMPLES_PER_CORNER: u8 = 6;
+
+/// What is wrong with a wire, the worst first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Fault {
+    Cut,
+    /// Held or slow, or about to lose a message.
+    Amiss,
+    /// An end isn't running, or what is sent gets no answer.
+    Stalled,
+}
+
+impl Fault {
+    /// `None` if nothing is wrong with a link, as far as the network knows.
+    pub(crate) fn of(wire: &frame::Wire) -> Option<Fault> {
+        if wire.there.cut || wire.back.cut {
+            Some(Fault::Cut)
+        } else if wire.there.is_whole() && wire.back.is_whole() {
+            None
+        } else {
+            Some(Fault::Amiss)
+        }
+    }
+
+    pub(crate) fn class(self) -> &'static str {
+        match self {
+            Fault::Cut => "wire cut",
+            Fault::Amiss => "wire amiss",
+            Fault::Stalled => "wire stalled",
+        }
+    }
+}
+
+/// What a picture says of a wire.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Wire {
+    pub link: Link,
+    pub fault: Option<Fault>,
+    pub is_in_use: bool,
+}
+
+impl Wire {
+    /// A fault outranks its use. A wire that works has the colour of its client.
+    pub(crate) fn class(self) -> &'static str {
+        match (self.fault, self.link.from, self.link.to) {
+            (Some(fault), ..) => fault.class(),
+            _ if !self.is_in_use => UNUSED,
+            (_, Endpoint::Producer(_), _) | (_, _, Endpoint::Producer(_)) => "wire cv-producer",
+            (_, Endpoint::Consumer(_), _) | (_, _, Endpoint::Consumer(_)) => "wire cv-consumer",
+            (_, Endpoint::Broker(_), Endpoint::Broker(_)) => "wire cv-leading",
+            _ => "wire control",
+        }
+    }
+}
 
 /// A line of horizontal and vertical legs with rounded corners.
 #[derive(Clone, Debug, PartialEq)]

@@ -1,8 +1,11 @@
 //! What a cluster has survived: one log for each trial, and the code that it ran on.
 
+use kafka_lab_picture::cluster::KeyColours;
+
 use crate::kit::badge::{self, Badge};
+use crate::kit::log;
 use crate::kit::machine::{self, Band, Icon};
-use crate::kit::{log, record};
+use crate::kit::record::Record;
 use crate::paint::shape::{Shape, TextStyle, label, point, rect};
 use crate::paint::svg_text;
 
@@ -61,7 +64,7 @@ impl Trial {
             .text(label(LOG_X, 12.0, self.title.clone(), "").styled(TextStyle::Body));
         (0u16..).zip(&self.keys).fold(log::narrow_track(shape, records), |shape, (index, key)| {
             let area = rect(LOG_X + pitch * f64::from(index), records.y, pitch * 0.88, CELL);
-            record::small(shape, area, key.as_deref(), false)
+            Record::small(KeyColours::USUAL, key.as_deref()).draw(shape, area)
         })
     }
 }

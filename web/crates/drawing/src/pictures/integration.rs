@@ -1,11 +1,14 @@
 //! Programs that all talk to each other, and the same programs with a log between them.
 
+use kafka_lab_picture::cluster::KeyColours;
+
 use leptos::prelude::*;
 
 use crate::host::{Host, Picture};
+use crate::kit::log;
 use crate::kit::machine::{self, Band, Icon};
+use crate::kit::record::Record;
 use crate::kit::wire::Curve;
-use crate::kit::{log, record};
 use crate::paint::shape::{Bounds, Plane, Shape, point, rect};
 use crate::paint::viewport::Viewport;
 
@@ -44,7 +47,9 @@ fn draw(Integration { writers, readers, log }: Integration, (width_px, height_px
         for (at, key) in writers.iter().enumerate().take(((records.width + 3.0) / 28.0) as usize) {
             let shape = Shape::new(format!("record/{key}"), point(records.x + 28.0 * at as f64, records.y), "");
             shapes.push(
-                record::small(shape, rect(0.0, 0.0, 25.0, 28.0), Some(key), false).entering_from(format!("body/{key}")),
+                Record::small(KeyColours::USUAL, Some(key))
+                    .draw(shape, rect(0.0, 0.0, 25.0, 28.0))
+                    .entering_from(format!("body/{key}")),
             );
         }
         // A writer's first wire swings over to the log.

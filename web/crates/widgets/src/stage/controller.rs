@@ -90,7 +90,7 @@ impl StageController {
                 surface.steer(key, at);
             }
         }
-        surface.show_clocked(self.playing.travellers(&self.progress(clock_ms), surface.scroll_px(), &self.layout));
+        surface.show_clocked(self.playing.travellers(&self.progress(clock_ms), surface.scroll_px()));
         if (is_still || self.frame.picture.subject.is_some()) && std::mem::take(&mut self.should_reveal) {
             self.reveal(surface);
         }

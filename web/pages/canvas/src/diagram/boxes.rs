@@ -4,7 +4,7 @@ use kafka_lab_design::topology::{Node, NodeKind};
 
 use super::layout::{Layout, PlacedNode};
 use crate::words;
-use web_drawing::kit::machine::{Band, Icon, LINE, NAME_X, PADDING, RADIUS, SPACE, chassis, nameplate};
+use web_drawing::kit::machine::{Band, Duty, Kind, LINE, Machine, NAME_X, PADDING, RADIUS, SPACE, chassis, nameplate};
 use web_drawing::kit::mark::meter;
 use web_drawing::paint::shape::{Bounds, Line, Plane, Shape, TextStyle, grow, label, point, rect};
 use web_drawing::paint::text::{elide, width_px, wrap};
@@ -19,17 +19,24 @@ const BAND: f64 = 28.0;
 const WIDE: f64 = 260.0;
 const FULL: i64 = 1_000_000;
 
+fn machine_of(kind: NodeKind) -> Machine {
+    match kind {
+        NodeKind::Source | NodeKind::Relay => Machine::running(Kind::Producer),
+        NodeKind::Topic | NodeKind::Table | NodeKind::DeadLetters | NodeKind::RetryTopic | NodeKind::OutputTopic => {
+            Machine::LEADER
+        }
+        NodeKind::Processor | NodeKind::Join | NodeKind::Consumer | NodeKind::ShareGroup => {
+            Machine::running(Kind::Consumer)
+        }
+        NodeKind::Region => Machine::running(Kind::Broker).on_duty(Duty::Standby),
+        NodeKind::Database => Machine::running(Kind::Store),
+        NodeKind::Service | NodeKind::Cluster => Machine::running(Kind::Broker),
+    }
+}
+
 /// The class that colours a box and its wires.
 pub(super) fn tone(kind: NodeKind) -> &'static str {
-    match kind {
-        NodeKind::Source | NodeKind::Relay => "cv-producer",
-        NodeKind::Topic | NodeKind::Table | NodeKind::DeadLetters | NodeKind::RetryTopic | NodeKind::OutputTopic => {
-            "cv-leading"
-        }
-        NodeKind::Processor | NodeKind::Join | NodeKind::Consumer | NodeKind::ShareGroup => "cv-consumer",
-        NodeKind::Region => "cv-standby",
-        NodeKind::Database | NodeKind::Service | NodeKind::Cluster => "cv-server",
-    }
+    machine_of(kind).class()
 }
 
 /// The baseline of the kind, or the band's lower edge if the kind is in it.
@@ -58,14 +65,8 @@ pub(super) fn fact_lines(facts: &[String], width: f64) -> Vec<String> {
 
 /// The kit's machine, with its icon and name.
 pub(super) fn machine(key: String, bounds: Bounds, (kind, name): (NodeKind, &str), is_down: bool) -> Shape {
-    let icon = match tone(kind) {
-        _ if is_down => Icon::Stopped,
-        _ if kind == NodeKind::Database => Icon::Store,
-        "cv-producer" => Icon::Producer,
-        "cv-consumer" => Icon::Consumer,
-        _ => Icon::Broker,
-    };
-    let shape = chassis(key, bounds, Band::Top(BAND), if is_down { "cv-crashed" } else { tone(kind) });
+    let (class, icon) = machine_of(kind).crashed_if(is_down).look();
+    let shape = chassis(key, bounds, Band::Top(BAND), class);
     let beside = if bounds.width > WIDE { width_px(kind.word(), TextStyle::Small) + 50.0 } else { 4.0 };
     // The user's name keeps its first word.
     let name = elide(name, TextStyle::Bold, bounds.width - beside - NAME_X - 0.1);
@@ -107,7 +108,7 @@ pub(super) fn body(
     let (mut shape, (lines, y)) =
         (machine(node.id.to_string(), *bounds, (node.kind, &node.name), is_down), heading(placed));
     if is_harmed {
-        shape = shape.rect(rect(0.0, 0.0, bounds.width, bounds.height), RADIUS, "design-wrong is-harmed");
+        shape = shape.rect(rect(0.0, 0.0, bounds.width, bounds.height), RADIUS, "record-wrong is-harmed");
     }
     let shape = lines.into_iter().fold(shape, Shape::text);
     let Some(load) = node.load.as_ref().filter(|_| shows_load) else { return shape };

@@ -5,7 +5,7 @@ use kafka_lab_design::topology::{BrokerFlow, BrokerLoad};
 use super::records::{CELL_HEIGHT, Style, tape};
 use crate::words;
 use web_drawing::kit::log;
-use web_drawing::kit::machine::{Band, Icon, LINE, SPACE, chassis, nameplate};
+use web_drawing::kit::machine::{Band, Icon, Kind, LINE, Machine, SPACE, chassis, nameplate};
 use web_drawing::kit::mark::meter;
 use web_drawing::paint::shape::{Shape, TextStyle, label, rect};
 use web_drawing::paint::svg_text;
@@ -32,11 +32,11 @@ fn markup(shape: Shape, width: f64, height: f64, label: &str) -> String {
 pub(crate) fn loaded(load: &BrokerLoad, width: f64, is_down: bool) -> String {
     let mut says = words::broker(load.id);
     if is_down {
-        let shape = machine(&says, ("cv-crashed", Icon::Stopped), width, HEIGHT);
+        let shape = machine(&says, Machine::LEADER.crashed_if(true).look(), width, HEIGHT);
         let shape = shape.text(label(SPACE, BAND + LINE, words::DOWN.to_owned(), "cv-danger"));
         return markup(shape, width, HEIGHT, &format!("{says} {}", words::DOWN));
     }
-    let mut shape = machine(&says, ("cv-server", Icon::Broker), width, HEIGHT);
+    let mut shape = machine(&says, Machine::running(Kind::Broker).look(), width, HEIGHT);
     let left = width_px(words::NETWORK, TextStyle::Small) + 1.5 * SPACE;
     for (row, name, millionths) in
         [(1.0, words::DISK, load.disk_millionths), (2.0, words::NETWORK, load.network_millionths)]
@@ -57,9 +57,9 @@ pub(crate) fn replayed(load: &BrokerLoad, flow: &BrokerFlow, width: f64, selecte
     let (line, lines) = (rect(5.0, BAND + 4.0, width - 10.0, CELL_HEIGHT), wrap(note, TextStyle::Small, width - 12.0));
     let height = line.bottom() + lines.len().max(1) as f64 * LINE + 4.0;
     let (look, ink) = if flow.is_down {
-        (("cv-crashed", Icon::Stopped), "cv-danger")
+        (Machine::LEADER.crashed_if(true).look(), "cv-danger")
     } else {
-        (("cv-server", Icon::Broker), "quiet")
+        (Machine::running(Kind::Broker).look(), "quiet")
     };
     let shape = log::slot(machine(&name, look, width, height), line);
     let (shape, _) = tape(shape, line, &flow.records, Style { is_labelled: false, selected });
@@ -73,7 +73,7 @@ pub(crate) fn replayed(load: &BrokerLoad, flow: &BrokerFlow, width: f64, selecte
 pub(crate) fn remote_store(size: String, cost: &str) -> String {
     const WIDTH: f64 = 140.0;
     let says = format!("{}, {size}, {}", words::REMOTE_STORE, words::monthly(cost));
-    let shape = machine(words::REMOTE_STORE, ("cv-server", Icon::Store), WIDTH, HEIGHT)
+    let shape = machine(words::REMOTE_STORE, Machine::running(Kind::Store).look(), WIDTH, HEIGHT)
         .text(label(SPACE, BAND + LINE - 2.0, size, "").styled(TextStyle::SmallBold))
         .text(label(SPACE, BAND + 2.0 * LINE - 2.0, words::monthly(cost), "quiet"));
     markup(shape, WIDTH, HEIGHT, &says)

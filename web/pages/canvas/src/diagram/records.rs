@@ -5,8 +5,9 @@ use kafka_lab_design::topology::{Chip, Lane, Mark, NodeFlow, NodeId, NodeKind};
 use super::layout::{Layout, PlacedNode};
 use crate::words;
 use web_drawing::kit::key_fill;
+use web_drawing::kit::log;
 use web_drawing::kit::machine::{PADDING, SPACE};
-use web_drawing::kit::{log, record};
+use web_drawing::kit::record::{self, Face, Record, State};
 use web_drawing::paint::path::Path;
 use web_drawing::paint::shape::{Bounds, Shape, TextStyle, label, point, rect};
 use web_drawing::paint::text::{elide, width_px};
@@ -138,7 +139,7 @@ fn pile(shape: Shape, lane: &Lane, layout: &Layout, id: NodeId) -> Shape {
             true => rect(x + offset, y - 20.0, 5.0, 17.0),
             false => rect(if before.x < end.x { x - 23.0 } else { x + 3.0 }, y - offset - 5.0, 20.0, 5.0),
         };
-        record::blank(shape, slab, hue(chip), false).rect(slab, 1.0, "design-waiting")
+        Record::coloured(hue(chip), Face::Blank).draw(shape, slab).rect(slab, 1.0, "design-waiting")
     })
 }
 
@@ -194,13 +195,14 @@ fn hue(chip: &Chip) -> &'static key_fill::Hue {
 
 /// A record's box, and the class of its text.
 fn frame(shape: Shape, bounds: Bounds, chip: &Chip) -> (Shape, &'static str) {
-    let filled = |shape: Shape| record::blank(shape, bounds, hue(chip), false);
-    match chip.mark {
-        Mark::Plain => (filled(shape), "cell-value on-key"),
-        Mark::Bad | Mark::Failed => (shape.rect(bounds, 5.0, "cv-danger"), "cv-cover"),
-        Mark::Tombstone => (record::headstone(shape, bounds, hue(chip)), "cell-value"),
-        Mark::Missing => (shape.rect(bounds, 5.0, "design-missing"), "cv-danger"),
-        Mark::Duplicate | Mark::Late => (filled(shape).rect(bounds, 5.0, "design-wrong"), "cell-value on-key"),
-        Mark::Aborted => (record::strike(filled(shape), bounds, "aborted-strike"), "cell-value on-key"),
-    }
+    let state = match chip.mark {
+        Mark::Bad | Mark::Failed => return (shape.rect(bounds, 5.0, "cv-danger"), "cv-cover"),
+        Mark::Plain => State::Plain,
+        Mark::Tombstone => State::Tombstone,
+        Mark::Missing => State::Lost,
+        Mark::Duplicate | Mark::Late => State::Wrong,
+        Mark::Aborted => State::Aborted,
+    };
+    let record = Record::coloured(hue(chip), Face::Blank).with_state(state);
+    (record.draw(shape, bounds), record.inks()[1])
 }

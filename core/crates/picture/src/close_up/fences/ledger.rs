@@ -1,6 +1,7 @@
 //! A partition's records and markers, with what its transactions have made of them.
 
 use crate::close_up::text;
+use crate::cluster::RecordKind;
 use crate::ids::{BrokerId, PartitionId, ProducerId, ProducerIndex};
 use crate::queries::is_abort_marker;
 use crate::world::World;
@@ -57,23 +58,21 @@ impl Ledger {
         // The records are still on the disk of a broker that is down.
         let longest = || view.brokers().max_by_key(|it| it.log.log_end());
         let Some(replica) = view.leader().map(|it| it.0).or_else(longest).map(|it| it.replica) else { return ledger };
-        let aborted = replica.aborted(replica.log.log_start, replica.log.log_end());
         let markers: Vec<_> = replica.log.batches().filter(|it| it.batch.attributes.is_control()).collect();
         ledger.markers = markers.iter().map(|it| (it.batch.base_offset.0, is_abort_marker(it))).collect();
         ledger.last_stable_offset = replica.last_stable_offset().0;
         for stored in replica.log.batches().filter(|it| !it.batch.attributes.is_control()) {
             let (batch, producer) = (&stored.batch, stored.batch.producer_id);
-            let has_ended =
-                markers.iter().any(|it| it.batch.producer_id == producer && it.batch.base_offset > batch.base_offset);
+            let kind = RecordKind::of(&replica.log, stored);
             for (record, id) in batch.records.iter().zip(&stored.names) {
                 let (key, value) = (text(record.key.as_deref()), text(record.value.as_deref()));
                 let is_same = |it: &&Entry| it.state == EntryState::Counts && it.key == key && it.value == value;
                 let count = |of: &Ledger| of.entries.iter().filter(is_same).count();
-                let state = match () {
-                    () if !stored.is_for_reader(&aborted) => EntryState::Aborted,
-                    () if batch.attributes.is_transactional() && !has_ended => EntryState::Open,
-                    () if input.is_some_and(|input| count(&ledger) >= count(input).max(1)) => EntryState::Twice,
-                    () => EntryState::Counts,
+                let state = match kind {
+                    RecordKind::Aborted => EntryState::Aborted,
+                    RecordKind::InOpenTransaction => EntryState::Open,
+                    _ if input.is_some_and(|input| count(&ledger) >= count(input).max(1)) => EntryState::Twice,
+                    _ => EntryState::Counts,
                 };
                 ledger.entries.push(Entry {
                     offset: record.offset.0,

@@ -7,8 +7,9 @@ use kafka_lab_picture::cluster::{KeyColours, KeyHash};
 
 use super::parts::{CELL_HEIGHT, Columns, INNER_WIDTH, MARGIN, ROW_HEIGHT, at_origin, shape_at, thirds};
 use super::{Drawing, HEIGHT, InputKind};
+use crate::kit::log;
 use crate::kit::machine::{self, Band, CHIP_HEIGHT, Icon};
-use crate::kit::{log, record};
+use crate::kit::record::{self, Record, State};
 use crate::paint::shape::{Bounds, Shape, TextStyle, grow, label, point, rect};
 
 pub(super) fn cleaning(drawing: &mut Drawing, board: &Board, removed: &[i64]) {
@@ -26,8 +27,8 @@ pub(super) fn cleaning(drawing: &mut Drawing, board: &Board, removed: &[i64]) {
         let (own, is_removed, key) = (at_origin(area), removed[field] == 1, entry.key.as_deref());
         let shape = shape_at(format!("record/{offset}"), area, if is_removed { "is-removed" } else { "board" });
         drawing.shapes.push(match is_tombstone {
-            true => record::tombstone(&colours, shape, own, key),
-            false => record::face_in(&colours, shape, own, [key, entry.value.as_deref()], false),
+            true => Record::new(&colours, key, None).with_state(State::Tombstone).draw(shape, own),
+            false => Record::new(&colours, key, entry.value.as_deref()).draw(shape, own),
         });
         if is_removed {
             drawing.shapes.push(record::strike(

@@ -1,11 +1,13 @@
 //! What several boards have: a log in a row, marks on it, a machine's chip and a row of options.
 
 use kafka_lab_parts::round::LogEntry;
+use kafka_lab_picture::cluster::KeyColours;
 
 use super::{Drawing, HEIGHT, Input, InputKind, WIDTH};
 use crate::kit::machine::{self, Band, CHIP_HEIGHT, Icon, ROW_BAND};
+use crate::kit::record::{self, Record};
 use crate::kit::wire::{self, Route};
-use crate::kit::{button, log, mark, record};
+use crate::kit::{button, log, mark};
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, grow, label, point, rect};
 
 pub(super) const MARGIN: f64 = 8.0;
@@ -76,13 +78,8 @@ impl Drawing {
         is_striped: bool,
     ) {
         let shape = shape_at(key, area, class);
-        self.shapes.push(record::face(
-            shape,
-            at_origin(area),
-            entry.key.as_deref(),
-            entry.value.as_deref(),
-            is_striped,
-        ));
+        let record = Record::new(KeyColours::USUAL, entry.key.as_deref(), entry.value.as_deref());
+        self.shapes.push(record.striped(is_striped).draw(shape, at_origin(area)));
     }
 
     pub(super) fn ring(&mut self, area: Bounds) {

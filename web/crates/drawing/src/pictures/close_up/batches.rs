@@ -6,7 +6,7 @@ use kafka_lab_picture::close_up::{Batches, Sender};
 use super::drawing::{BAND, Drawing, MARGIN, PADDING, Status};
 use super::records::PlacedRecord;
 use super::tight::{self, Tightness};
-use crate::kit::record;
+use crate::kit::record::{Face, Record};
 use crate::paint::shape::{Bounds, Shape, TextStyle, label, point, rect};
 use crate::paint::text::width_px;
 
@@ -62,7 +62,7 @@ fn add_strip(drawing: &mut Drawing, sender: &Sender, strip: Bounds, px_per_byte:
     for (batch, offsets) in sender.batches.iter().zip(&sender.offsets) {
         let (header, whole) = (HEADER_BYTES as f64 * px_per_byte, batch.bytes as f64 * px_per_byte);
         headers = headers.rect(rect(x, 0.0, header, strip.height), 0.0, STYLES[0].1);
-        records = record::chip(records, rect(x + header, 0.0, whole - header, strip.height), None, false);
+        records = Record::grey(Face::Swatch(None)).draw(records, rect(x + header, 0.0, whole - header, strip.height));
         let first = drawing.record_at(None, offsets.start, Bounds { x: strip.x + x, width: whole, ..strip });
         placed.push(PlacedRecord { count: offsets.end - offsets.start, ..first });
         x += whole;

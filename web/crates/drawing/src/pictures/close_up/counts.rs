@@ -9,10 +9,10 @@ use super::drawing::{BAND, Drawing, MARGIN, PADDING, Status, around, owner};
 use super::tight::Tightness;
 use super::ways::{Client, Landing};
 use crate::kit::key_fill::hue_at;
-use crate::kit::machine::{self, Band, CHIP_HEIGHT, FOLDED, Icon, ROW_PADDING};
-use crate::kit::mark;
-use crate::kit::record;
+use crate::kit::machine::{self, Band, CHIP_HEIGHT, Duty, Machine, ROW_PADDING};
+use crate::kit::record::{Face, Record, State};
 use crate::kit::wire::Curve;
+use crate::kit::{log, mark};
 use crate::paint::path::Path;
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
 use crate::paint::text::{elide, width_px};
@@ -187,7 +187,12 @@ pub(super) fn draw(counts: &Counts, mut drawing: Drawing, spare: f64) -> Drawing
     add_topic(&mut drawing, &layout, (counts.partition.topic.as_str(), Some(counts.partition)), layout.inputs);
     if layout.is_changelog_folded {
         let (name, bounds) = (Counts::CHANGELOG_LABEL, changelog.bounds);
-        drawing.add(machine::chip(format!("topic/{name}"), bounds, (FOLDED, Icon::Broker), [name, ""]));
+        drawing.add(machine::chip(
+            format!("topic/{name}"),
+            bounds,
+            Machine::LEADER.on_duty(Duty::Folded).look(),
+            [name, ""],
+        ));
         let [from, to] = [counter.bottom(), bounds.y].map(|y| point(bounds.center().x, y));
         let host = drawing.wiring.host(counts.changelog_partition).or(drawing.host());
         drawing.stand_for(&format!("topic/{name}"), host);
@@ -206,7 +211,7 @@ pub(super) fn draw(counts: &Counts, mut drawing: Drawing, spare: f64) -> Drawing
         let curve = Curve::vertical(point(52.0, source.bottom()), point(52.0, topic.y));
         drawing.add_curve("wire/writer", curve, "cv-producer", (owner(body), drawing.host()));
         drawing.add_way(Client::AnyProducer, Some(counts.partition), curve.route(), None);
-        drawing.add_seats_beside(Site::Writer, source);
+        drawing.add_seats_beside(Site::Writer, source, topic.right());
     }
     add_ways(&mut drawing, &layout);
     let foot = drawing.seat_height(Site::Readers, counter.width);
@@ -243,7 +248,7 @@ fn add_topic(drawing: &mut Drawing, layout: &Layout<'_>, (name, partition): (&st
         let chassis = machine::chassis(key, bounds, Band::Side(band), "cv-leading");
         drawing.add(machine::row_nameplate(chassis, name, &[], (band, bounds.height)));
     } else {
-        drawing.add_machine(&key, bounds, ("cv-leading", Icon::Broker), [name, ""]);
+        drawing.add_machine(&key, bounds, Machine::LEADER.look(), [name, ""]);
     }
     drawing.add_track(name, area);
     if let Some(slot) = row.cell(row.records) {
@@ -251,7 +256,7 @@ fn add_topic(drawing: &mut Drawing, layout: &Layout<'_>, (name, partition): (&st
     }
     if hidden > 0 {
         let older = Shape::new(format!("older/{name}"), point(area.x - 2.0, area.center().y), "");
-        drawing.add(older.path("M0 -4l-3 4l3 4", "cv-older"));
+        drawing.add(log::older(older, Point::default()));
     }
 }
 
@@ -292,13 +297,7 @@ fn add_results(drawing: &mut Drawing, layout: &Layout<'_>) -> Option<()> {
 fn total_record(kind: &str, it: &Change, cell: Bounds) -> Shape {
     let face = rect(0.0, 0.0, cell.width, cell.height);
     let shape = Shape::new(format!("{kind}/{}", it.offset), corner(cell), if it.is_latest { "" } else { "asleep" });
-    record::texts(
-        record::blank(shape, face, hue_at(it.total), false),
-        face,
-        Some(&it.label),
-        Some(&it.value),
-        record::text_classes(false),
-    )
+    Record::coloured(hue_at(it.total), Face::Full { key: Some(&it.label), value: Some(&it.value) }).draw(shape, face)
 }
 
 fn corner(bounds: Bounds) -> Point {
@@ -317,15 +316,12 @@ fn add_input(drawing: &mut Drawing, layout: &Layout<'_>, index: usize, source: P
     if let Some(cell) = cell {
         drawing.add_record_button(Some(counts.partition), *offset, text, cell);
         let face = rect(0.0, 0.0, cell.width, cell.height);
-        let text = label(
-            face.center().x,
-            face.center().y + 3.0,
-            elide(text, TextStyle::SmallBold, cell.width),
-            "cell-key on-key",
+        let record = Record::coloured(hue_at(*total), Face::Line(text));
+        let shape = Shape::new(format!("input/{offset}"), corner(cell), "");
+        drawing.add_from(
+            Some(source),
+            record.with_state(if is_wrong { State::Wrong } else { State::Plain }).draw(shape, face),
         );
-        let shape = record::blank(Shape::new(format!("input/{offset}"), corner(cell), ""), face, hue_at(*total), false);
-        let shape = if is_wrong { shape.rect(face, record::RADIUS, "tone-danger tone-bar") } else { shape };
-        drawing.add_from(Some(source), shape.text(text.styled(TextStyle::SmallBold).centred()));
     }
     // A restored total doesn't come from these records, and a lost one from nothing.
     let has_total = counts.totals.iter().any(|it| it.id == *total && it.value.is_some()) && !counts.is_restored;
@@ -337,10 +333,8 @@ fn add_input(drawing: &mut Drawing, layout: &Layout<'_>, index: usize, source: P
         drawing.add(wire(format!("wire/input/{offset}"), ends.0, ends.1, tone, line_class));
     }
     let dot = Shape::new(format!("dot/{offset}"), at, tone);
-    let mut dot = match fate {
-        Fate::Dropped => dot.rect(around(DOT), 2.0, "cell-lost"),
-        _ => record::blank(dot, around(DOT), hue_at(*total), false),
-    };
+    let state = if *fate == Fate::Dropped { State::Lost } else { State::Plain };
+    let mut dot = Record::coloured(hue_at(*total), Face::Blank).with_state(state).draw(dot, around(DOT));
     if counts.inputs.iter().rposition(|input| !matches!(input.fate, Fate::Waiting | Fate::Counted)) == Some(index) {
         let word = if *fate == Fate::Dropped { "dropped" } else { "twice" };
         let (pane, half) = (layout.pane(*total)?, width_px(word, TextStyle::Small) / 2.0 + GAP);

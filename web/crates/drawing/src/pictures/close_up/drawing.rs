@@ -6,7 +6,7 @@ use kafka_lab_analysis::cast::Cast;
 use kafka_lab_analysis::mentions::Mentions;
 use kafka_lab_model::ids::{BrokerId, Endpoint, PartitionId};
 use kafka_lab_picture::close_up::{Body, CloseUp, Wiring};
-use kafka_lab_picture::cluster::{Entity, Health, Target, Tone};
+use kafka_lab_picture::cluster::{Entity, Target, Tone};
 use kafka_lab_play::actions;
 use kafka_lab_play::toy::Toy;
 
@@ -15,7 +15,7 @@ use super::records::PlacedRecord;
 use super::tight::Tightness;
 use super::ways::{Landing, Way};
 use crate::host::Button;
-use crate::kit::machine::{self, Band, Icon, NAME_X, SPACE};
+use crate::kit::machine::{self, Band, Duty, Icon, Kind, Machine, NAME_X, SPACE};
 use crate::kit::{button, log};
 use crate::paint::shape::{Bounds, Origin, Plane, Point, Role, Shape, TextStyle, grow, label, point, rect};
 use crate::paint::subject::endpoint;
@@ -58,6 +58,8 @@ pub(super) struct Drawing {
     /// In a toy, traffic flows along the `ways`, and controls sit on the machines.
     pub toy: Option<Arc<Toy>>,
     pub ways: Vec<Way>,
+    /// A control has no room.
+    pub is_cramped: bool,
     pub landings: Vec<Landing>,
     pub tightness: Tightness,
     /// The height of the box, which is infinite if the box grows with the picture.
@@ -240,17 +242,15 @@ pub(super) fn owner(it: &Body) -> Option<Endpoint> {
 }
 
 pub(super) fn style(it: &Body) -> (&'static str, Icon) {
-    let Target::Entity(entity) = it.target else {
-        return if it.health == Health::Up { ("cv-server", Icon::Store) } else { ("cv-crashed", Icon::Stopped) };
+    let Target::Entity(entity) = it.target else { return Machine::new(Kind::Store, it.health).look() };
+    let duty = match (entity, it.tone) {
+        (Entity::Broker(_), Tone::Notice) | (Entity::Partition(_), Tone::Quiet) => Duty::Leading,
+        (Entity::Broker(_), Tone::Quiet) => Duty::Following,
+        (Entity::Broker(_), _) => Duty::Lagging,
+        (Entity::Controller(_), Tone::Quiet) => Duty::Standby,
+        _ => Duty::Usual,
     };
-    let class = match (entity, it.health, it.tone) {
-        (Entity::Broker(_), Health::Up, Tone::Notice) | (Entity::Partition(_), Health::Up, Tone::Quiet) => "cv-leading",
-        (Entity::Broker(_), Health::Up, Tone::Quiet) => "cv-following",
-        (Entity::Broker(_), Health::Up, _) => "cv-lagging",
-        (Entity::Controller(_), Health::Up, Tone::Quiet) => "cv-standby",
-        (_, health, _) => machine::class(entity, health),
-    };
-    (class, Icon::of(entity, it.health))
+    Machine::new(entity, it.health).on_duty(duty).look()
 }
 
 /// Keeps the end of a name that is too long, because that is where members' names differ.

@@ -12,8 +12,8 @@ use kafka_lab_sim::command::Link;
 use super::drawing::{BAND, Drawing, around};
 use super::tight;
 use crate::host::Button;
-use crate::kit::machine::{self, Icon};
-use crate::kit::wire::{self, Curve, Route};
+use crate::kit::machine::{self, Machine};
+use crate::kit::wire::{self, Curve, Fault, Route};
 use crate::kit::{button, fault};
 use crate::paint::key::Key;
 use crate::paint::shape::{Bounds, Point, Role, Shape, grow, point, rect};
@@ -122,8 +122,9 @@ impl Drawing {
         let shape = self.shapes.iter_mut().find(|shape| shape.key == key)?;
         shape.role = Role::Machine(entity);
         if health != Health::Up {
-            shape.class = machine::class(entity, health);
-            machine::replace_icon(shape, Icon::of(entity, health));
+            let machine = Machine::new(entity, health);
+            shape.class = machine.class();
+            machine::replace_icon(shape, machine.icon());
         }
         let (area, class, name) = (machine::area(shape)?, shape.class, shape.texts().next()?.to_owned());
         if !self.is_lesson {
@@ -148,26 +149,26 @@ impl Drawing {
     }
 
     fn show_wire(&mut self, wire: &PlacedWire, taken: &mut Vec<Bounds>) -> Option<()> {
-        let (link, class) = (wire.link, self.fault_on(wire.link).and_then(fault::class));
+        let (link, fault) = (wire.link, self.fault_on(wire.link).and_then(Fault::of));
         let is_stalled = [link.from, link.to].into_iter().any(|end| self.wiring.health(end) != Health::Up);
         let shape = self.shapes.iter_mut().find(|shape| shape.key == wire.key)?;
-        shape.class =
-            class.or((is_stalled && shape.class != fault::CUT).then_some(fault::STALLED)).unwrap_or(shape.class);
+        let stall = (is_stalled && shape.class != Fault::Cut.class()).then_some(Fault::Stalled);
+        shape.class = fault.or(stall).map_or(shape.class, Fault::class);
         let spots = wire.spots.map(|spot| spot + shape.at);
         let is_free = |area: Bounds, taken: &[Bounds]| taken.iter().all(|other| !other.overlaps(area));
         let at = spots.into_iter().find(|at| is_free(around(8.0).moved(*at), taken)).unwrap_or(spots[0]);
-        if let Some(class) = class {
+        if let Some(fault) = fault {
             // A wire at the picture's edge has no room for all of its sign.
             let at = point(at.x.max(8.0).min(self.width - 8.0), at.y);
             taken.push(around(8.0).moved(at));
-            self.add(fault::sign(format!("sign/{}", wire.key), at, class));
+            self.add(fault::sign(format!("sign/{}", wire.key), at, fault));
         }
         // A broker's links to the controllers share a button of their own.
         if !self.is_lesson || [link.from, link.to].iter().any(|end| matches!(end, Endpoint::Controller(_))) {
             return None;
         }
         let target = actions::Target::Link(link);
-        if class.is_some() && self.has_slots && !self.has_slot_for(target) {
+        if fault.is_some() && self.has_slots && !self.has_slot_for(target) {
             let slot = rect(0.0, -button::HEIGHT / 2.0, button::WIDTH - 6.0, button::HEIGHT);
             let shifts = [point(-slot.width / 2.0, 0.0), point(10.0, 0.0), point(-slot.width - 10.0, 0.0)];
             let mut areas = shifts.into_iter().flat_map(|shift| spots.map(|at| slot.moved(at + shift)));

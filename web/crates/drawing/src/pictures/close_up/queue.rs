@@ -4,20 +4,19 @@ use std::f64::consts::TAU;
 
 use kafka_lab_analysis::cast::Cast;
 use kafka_lab_picture::close_up::{Body, Job, JobState, QUEUE_SLOTS, Queue, Timer, Worker};
-use kafka_lab_picture::cluster::{Entity, Target, abbreviate};
+use kafka_lab_picture::cluster::{Entity, KeyColours, Target, abbreviate};
 use kafka_lab_play::toy::Site;
 
 use super::drawing::{BAND, Drawing, MARGIN, PADDING, STATUS, Status, around, owner, shorten};
 use super::tight::{self, Tightness};
 use super::ways::{Client, Landing};
-use crate::kit::key_fill;
 use crate::kit::machine::{CHIP_HEIGHT, ROW_BAND};
 use crate::kit::mark::meter;
-use crate::kit::record::{self, RADIUS};
+use crate::kit::record::{RADIUS, Record};
 use crate::kit::wire::Curve;
 use crate::paint::path::Path;
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
-use crate::paint::text::{elide, width_px};
+use crate::paint::text::width_px;
 
 /// A narrower picture has two rows of records.
 pub(super) const ONE_ROW_WIDTH: f64 = 700.0;
@@ -30,8 +29,6 @@ const RING: f64 = 12.0;
 const GAP: f64 = 5.0;
 /// Of records that have to share one row.
 const PITCH_MIN: f64 = 40.0;
-/// The narrowest record whose value is in monospace.
-const MONOSPACE_WIDTH: f64 = 44.0;
 /// A worker's row has a name above two lines of status.
 const ROW_HEIGHT: f64 = 48.0;
 /// A worker's card of this width has its record beside its status.
@@ -73,7 +70,7 @@ pub(super) fn draw(queue: &Queue, writer: Option<&Body>, mut drawing: Drawing, s
 fn add_writers_wire(drawing: &mut Drawing, writer: &Body, band: Bounds, log: Bounds) {
     let curve = Curve::vertical(point(52.0, band.bottom()), point(52.0, log.y));
     drawing.add_way(Client::AnyProducer, drawing.partition, curve.route(), None);
-    drawing.add_seats_beside(Site::Writer, band);
+    drawing.add_seats_beside(Site::Writer, band, log.right());
     drawing.add_curve("wire/writer", curve, "cv-producer", (owner(writer), drawing.host()));
 }
 
@@ -142,19 +139,8 @@ fn add_log(drawing: &mut Drawing, queue: &Queue, top: f64, [columns, rows]: [usi
     log
 }
 
-/// A narrow record sets its value in the narrower font.
 fn face(shape: Shape, area: Bounds, job: &Job) -> Shape {
-    let (key, value) = (job.key.as_deref(), job.value.as_deref());
-    if area.width >= MONOSPACE_WIDTH {
-        return record::face(shape, area, key, value, false);
-    }
-    let line = |down: f64, text: &str, style| {
-        let text = elide(text, style, area.width - 2.0);
-        label(area.center().x, area.center().y + down, text, "on-key").styled(style).centred()
-    };
-    record::blank(shape, area, key_fill::hue(key), false)
-        .text(line(-4.5, key.unwrap_or_default(), TextStyle::Small))
-        .text(line(10.0, value.unwrap_or("null"), TextStyle::SmallBold))
+    Record::new(KeyColours::USUAL, job.key.as_deref(), job.value.as_deref()).draw(shape, area)
 }
 
 fn record(job: &Job, cell: Bounds, is_before_gap: bool) -> Shape {

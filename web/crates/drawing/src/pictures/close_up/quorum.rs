@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use kafka_lab_model::ids::Endpoint;
 use kafka_lab_picture::close_up::{Observer, Quorum, Voter};
-use kafka_lab_picture::cluster::{Entity, Health, Target};
+use kafka_lab_picture::cluster::{Entity, Health, KeyColours, Target};
 use kafka_lab_picture::record_card::{Log, RecordLocation};
 use kafka_lab_play::actions;
 
@@ -13,8 +13,9 @@ use super::election;
 use super::records::PlacedRecord;
 use super::tight::{Tightness, share, stretch};
 use crate::kit::machine::CHIP_HEIGHT;
+use crate::kit::record::{self, Face, Record};
 use crate::kit::wire::Curve;
-use crate::kit::{log, machine, record};
+use crate::kit::{log, machine};
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, grow, label, point, rect};
 use crate::paint::text::{elide, width_px};
 
@@ -223,9 +224,9 @@ fn add_records(
         let about = drawing.cast.label(about);
         let about =
             if width_px(&about, TextStyle::Small) <= cell.width - 2.0 { &about } else { machine::short_name(&about) };
-        let mut shape =
-            record::metadata(Shape::new(key, ruler.corner(*offset, row), class), cell, [about, says], is_striped);
-        let number = label(cell.center().x, 12.5, offset.to_string(), record::text_classes(is_striped)[0]);
+        let record = Record::grey(Face::Metadata { about, says }).striped(is_striped);
+        let mut shape = record.draw(Shape::new(key, ruler.corner(*offset, row), class), cell);
+        let number = label(cell.center().x, 12.5, offset.to_string(), record.inks()[0]);
         if ruler.has_offsets_in_cells() {
             shape = shape.text(number.styled(TextStyle::Offset).centred());
         }
@@ -281,7 +282,7 @@ fn add_metadata(
         let shape = Shape::new(format!("read/{}/{offset}/{has_it}", broker.id), at, "");
         placed.push(metadata_at(Some(broker.id.into()), offset, around(10.0).moved(at)));
         let shape = if has_it {
-            record::chip(shape, around(10.0), None, false)
+            Record::grey(Face::Swatch(None)).draw(shape, around(10.0))
         } else {
             shape.rect(around(10.0), 4.0, "cell-lost")
         };
@@ -299,7 +300,10 @@ fn add_orders(drawing: &mut Drawing, broker: &Observer, area: Bounds, producer: 
     for (index, (offset, key)) in broker.orders.iter().skip(hidden).enumerate() {
         let (at, is_waiting) = (point(left + 10.0 + index as f64 * 22.0, y), broker.uncommitted.contains(offset));
         let shape = Shape::new(format!("order/{}/{offset}", broker.id), at, "");
-        drawing.add_from(is_waiting.then_some(producer), record::small(shape, around(10.0), Some(key), is_waiting));
+        drawing.add_from(
+            is_waiting.then_some(producer),
+            Record::small(KeyColours::USUAL, Some(key)).striped(is_waiting).draw(shape, around(10.0)),
+        );
         placed.push(drawing.record_at(Some(broker.id), *offset, around(10.0).moved(at)));
     }
     drawing.add_log_button(&format!("records on broker {}", broker.id), placed);

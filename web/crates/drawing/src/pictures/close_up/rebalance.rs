@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use kafka_lab_model::ids::ConsumerIndex;
 use kafka_lab_picture::close_up::{GroupLane, READ_SLOTS, Rebalance};
-use kafka_lab_picture::cluster::Health;
+use kafka_lab_picture::cluster::{Health, KeyColours};
 use kafka_lab_picture::record_card::RecordLocation;
 use kafka_lab_play::actions::Target;
 use kafka_lab_play::toy::Site;
@@ -15,9 +15,10 @@ use super::seats::SEAT_GAP;
 use super::tight::{Tightness, share, stretch};
 use super::ways::{self, Client};
 use crate::kit::key_fill::class_at;
-use crate::kit::machine::{Band, CHIP_HEIGHT, Icon};
-use crate::kit::wire::{Curve, Route};
-use crate::kit::{machine, record};
+use crate::kit::machine;
+use crate::kit::machine::{Band, CHIP_HEIGHT, Icon, Machine};
+use crate::kit::record::Record;
+use crate::kit::wire::{Curve, Fault, Route};
 use crate::paint::path::Path;
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
 use crate::paint::text::width_px;
@@ -141,7 +142,7 @@ pub(super) fn draw(group: &Rebalance, mut drawing: Drawing, spare: f64) -> Drawi
     if is_tight {
         drawing.add_slim("topic", (topic, layout.band), "cv-leading", ["partitions", ""]);
     } else {
-        drawing.add_machine("topic", topic, ("cv-leading", Icon::Broker), ["partitions", ""]);
+        drawing.add_machine("topic", topic, Machine::LEADER.look(), ["partitions", ""]);
     }
     drawing.stand_for("topic", drawing.host());
     let wire = Curve::vertical(point(52.0, sender.bottom()), point(52.0, topic.y));
@@ -189,7 +190,7 @@ pub(super) fn draw(group: &Rebalance, mut drawing: Drawing, spare: f64) -> Drawi
 /// A toy's controls are beside the producer, and under the members.
 fn add_seats(drawing: &mut Drawing, group: &Rebalance, layout: &Layout) {
     let topic = layout.topic;
-    drawing.add_seats_beside(Site::Writer, layout.sender);
+    drawing.add_seats_beside(Site::Writer, layout.sender, layout.coordinator.x - 2.0);
     let last = layout.member(group.members.len().saturating_sub(1));
     let line = rect(topic.x, topic.bottom() + SEAT_GAP, drawing.width - 2.0 * topic.x, 0.0);
     drawing.add_seats(Site::Readers, line, last);
@@ -215,7 +216,7 @@ fn add_member(drawing: &mut Drawing, group: &Rebalance, index: usize, layout: &L
     let shape = Shape::new(format!("taken/{}/{partition}/{offset}", member.id), at, "");
     drawing.add_copy(Some(partition), offset, around(radius).moved(at));
     let origin = point(layout.topic.right(), layout.lane(lane, group.lanes.len()).center().y);
-    drawing.add_from(Some(origin), record::small(shape, around(radius), key, false));
+    drawing.add_from(Some(origin), Record::small(KeyColours::USUAL, key).draw(shape, around(radius)));
 }
 
 fn add_figures(drawing: &mut Drawing, group: &Rebalance, area: Bounds) {
@@ -282,7 +283,7 @@ fn add_coordinator(drawing: &mut Drawing, group: &Rebalance, layout: &Layout) {
     for (index, member) in group.members.iter().enumerate().rev() {
         let start = point(layout.member.right(), layout.member(index).y + layout.band / 2.0);
         let route = Route::new(start, &[point(top.x, start.y)], top, 10.0);
-        let class = if member.is_silent { "wire cut" } else { "wire control" };
+        let class = if member.is_silent { Fault::Cut.class() } else { "wire control" };
         drawing.add_route(&format!("session/{}", member.id), &route, class, (Some(member.id.into()), broker));
         if let Some(at) = member.heard_at.filter(|at| group.period.end - at < HEARTBEAT_MS) {
             let place = route.at((group.period.end - at) as f64 / HEARTBEAT_MS as f64);
@@ -321,7 +322,7 @@ fn add_lane(drawing: &mut Drawing, lane: &GroupLane, row: Bounds, producer: Poin
             if *offset < lane.waiting.start { "is-read" } else { "" },
         );
         let origin = (offset + 1 == lane.waiting.end).then_some(producer);
-        drawing.add_from(origin, record::small(shape, cell, Some(key), false));
+        drawing.add_from(origin, Record::small(KeyColours::USUAL, Some(key)).draw(shape, cell));
         placed.push(PlacedRecord::new(RecordLocation::new(lane.partition, None, *offset), cell.moved(at)));
     }
     let more = Some(lane.waiting.end - shown_to).filter(|more| *more > 0).map(|more| format!("+{more}"));
@@ -344,7 +345,7 @@ fn add_wires(drawing: &mut Drawing, group: &Rebalance, lane: &GroupLane, from: P
         let class = match lane.reader == Some(member.id) {
             true if member.body.health == Health::Up => "cv-consumer",
             false if !lane.claimants.contains(&member.id) => continue,
-            _ => "wire cut",
+            _ => Fault::Cut.class(),
         };
         drawing.add_way(Client::Node(member.id.into()), Some(lane.partition), curve.route(), None);
         let ends = (Some(member.id.into()), drawing.wiring.host(lane.partition));

@@ -5,8 +5,9 @@ use kafka_lab_picture::close_up::{Body, Route, Stamp};
 use super::drawing::{BAND, Drawing, MARGIN, PADDING, Status};
 use super::records::PlacedRecord;
 use super::tight::Tightness;
+use crate::kit::button;
 use crate::kit::machine::{NAME_X, SPACE};
-use crate::kit::{button, key_fill, record};
+use crate::kit::record::{Face, Record};
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
 use crate::paint::text::width_px;
 
@@ -100,8 +101,7 @@ fn add_log(drawing: &mut Drawing, route: &Route, newest: Option<Stamp>, area: Bo
     let (face, mut placed) = (rect(0.0, 0.0, pitch - 2.0, area.height), Vec::new());
     for (index, base) in route.log.iter().enumerate() {
         let at = point(area.x + indent + index as f64 * pitch, area.y);
-        let mut cell =
-            record::blank(Shape::new(format!("log/{base}"), at, "tone-accent"), face, key_fill::hue(None), false);
+        let mut cell = Record::grey(Face::Blank).draw(Shape::new(format!("log/{base}"), at, "tone-accent"), face);
         if newest.is_some_and(|it| it.base_offset == *base) {
             cell = cell.rect(face, 6.0, "tone-line");
         }

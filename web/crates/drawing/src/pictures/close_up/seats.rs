@@ -3,7 +3,6 @@
 use kafka_lab_play::toy::{Control, Site};
 
 use super::drawing::{Drawing, MARGIN};
-use crate::paint::path::Path;
 use crate::paint::shape::{Bounds, Point, Role, Shape, rect};
 use crate::pictures::toy::controls;
 
@@ -30,26 +29,24 @@ impl Drawing {
     pub(super) fn add_seats(&mut self, site: Site, area: Bounds, host: Bounds) {
         let seats = self.seats(Some(site), area);
         let Some(all) = seats.iter().map(|(_, seat)| *seat).reduce(Bounds::union) else { return };
+        // A label needs all of its control's width.
+        self.is_cramped |= seats.iter().any(|(index, seat)| {
+            self.toy.as_ref().is_some_and(|toy| controls::is_cramped(&toy.controls[*index], *seat))
+        });
         let x = (host.center().x - all.width / 2.0).min(area.right() - all.width).max(area.x);
         let (by, all) = (Point { x: x - all.x, y: 0.0 }, Bounds { x, ..all });
         if !host.contains(all.center()) {
-            let class = match site {
-                Site::Writer | Site::Link => "cv-producer",
-                Site::Readers => "cv-consumer",
-                Site::Logs | Site::Leader | Site::Broker(_) => "cv-leading",
-            };
-            let shape = Shape::new(format!("control-line/{}", seats[0].0), Point::default(), class);
-            self.shapes.insert(0, shape.path(tether(host, all), "wire-line"));
+            self.shapes.insert(0, controls::tether(seats[0].0, site, host, all));
         }
         for (index, seat) in seats {
             self.add_seat(index, seat.moved(by));
         }
     }
 
-    /// At the right of a machine that is only a band.
-    pub(super) fn add_seats_beside(&mut self, site: Site, host: Bounds) {
+    /// Between a machine that is only a band, and `right`.
+    pub(super) fn add_seats_beside(&mut self, site: Site, host: Bounds, right: f64) {
         let (x, y) = (host.right() + SEAT_GAP, host.center().y - f64::from(controls::LINE) / 2.0);
-        self.add_seats(site, rect(x, y, self.width - x, 0.0), host);
+        self.add_seats(site, rect(x, y, right - x, 0.0), host);
     }
 
     /// Controls whose site isn't in this picture go under it.
@@ -65,16 +62,4 @@ impl Drawing {
         let shape = Shape::new(format!("control/{index}"), Point { x: seat.x, y: seat.y }, "");
         self.add(shape.with_role(Role::Control(index)).rect(Bounds { x: 0.0, y: 0.0, ..seat }, 0.0, "hit"));
     }
-}
-
-/// A line from a host to the middle of a row of controls, and along the row.
-fn tether(host: Bounds, row: Bounds) -> Path {
-    const INSET: f64 = 16.0;
-    let y = row.center().y;
-    if (host.y..host.bottom()).contains(&y) {
-        return Path::at(host.center().x, y).horizontal_to(row.center().x);
-    }
-    let x = row.center().x.min(host.right() - INSET).max(host.x + INSET);
-    let along = Path::at(x.min(row.x + INSET), y).horizontal_to(x.max(row.right() - INSET));
-    along.move_to(x, y).vertical_to(if y < host.y { host.y } else { host.bottom() })
 }

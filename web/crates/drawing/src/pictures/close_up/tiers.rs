@@ -11,9 +11,10 @@ use super::seats::SEAT_GAP;
 use super::tight::{self, Tightness};
 use super::ways::{Client, Landing};
 use crate::host::Button;
+use crate::kit::key_fill;
 use crate::kit::machine::{CHIP_HEIGHT, ROW_BAND};
+use crate::kit::record::Record;
 use crate::kit::wire::Route;
-use crate::kit::{key_fill, record};
 use crate::paint::path::Path;
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
 use crate::paint::text::{elide, width_px};
@@ -128,13 +129,12 @@ pub(super) fn draw(tiers: &Tiers, writer: Option<&Body>, mut drawing: Drawing, s
 fn add_ways(drawing: &mut Drawing, brokers: &[(&Shelf, Bounds)], leader: Option<Bounds>, ruler: Ruler) {
     let Some(leader) = leader.filter(|_| drawing.is_flowing()) else { return };
     for (shelf, bounds) in brokers {
-        let (Target::Entity(Entity::Broker(id)), Some(newest)) = (shelf.body.target, shelf.segments.last()) else {
-            continue;
-        };
-        let (end, y) = (newest.offsets.end, bounds.y + ruler.top);
+        let Target::Entity(Entity::Broker(id)) = shelf.body.target else { continue };
+        let end = shelf.segments.last().map_or(shelf.missing.start, |newest| newest.offsets.end);
+        let y = bounds.y + ruler.top;
         let (log, slot) = (rect(ruler.left, y, ruler.width, ruler.height), ruler.span(&(end..end + 1), y));
         drawing.landings.push(Landing { partition: drawing.partition, holder: Some(id), log, slot });
-        if *bounds != leader {
+        if *bounds != leader && !(shelf.segments.is_empty() && shelf.missing.is_empty()) {
             let [from, to] = [leader, *bounds].map(|it| point(MARGIN, it.bottom() - 2.0 * PADDING));
             let route = Route::new(from, &[point(2.0, from.y), point(2.0, to.y)], to, 6.0);
             drawing.add_route(&format!("wire/copy/{id}"), &route, "cv-leading", (Some(id.into()), drawing.host()));
@@ -249,7 +249,9 @@ fn segment(shape: Shape, it: &Segment, Bounds { width, height, .. }: Bounds, is_
     for (offset, key) in &it.records {
         let x = inset + (offset - it.offsets.start) as f64 * pitch;
         shape = match pitch {
-            5.0.. => record::chip(shape, rect(x + 0.75, 3.0, pitch - 1.5, height - 6.0), *key, false),
+            5.0.. => {
+                Record::hashed(KeyColours::USUAL, *key).draw(shape, rect(x + 0.75, 3.0, pitch - 1.5, height - 6.0))
+            }
             _ => {
                 shape.rect(rect(x, 3.0, pitch, height - 6.0), 0.0, key_fill::hue_of_hash(KeyColours::USUAL, *key).face)
             }

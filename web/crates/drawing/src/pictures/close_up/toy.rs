@@ -36,6 +36,7 @@ pub fn toy_stage(game: &Game, area: Bounds, earlier: Option<Fit>) -> Option<Stag
         slots.extend(node.map(|id| (Slot::Machine(id, None), button.bounds)));
     }
     let records = drawing.records.iter().map(|it| it.location).collect();
+    let is_cramped = drawing.is_cramped;
     let obstacles = Obstacles::of(drawing.shapes.iter(), viewport);
     let mut shapes = Vec::new();
     // The fixed plane has a step's replays, which would be late here.
@@ -45,5 +46,16 @@ pub fn toy_stage(game: &Game, area: Bounds, earlier: Option<Fit>) -> Option<Stag
             _ => shapes.push(shape),
         }
     }
-    Some(Stage { area, viewport, shapes, cursors: Vec::new(), trips, obstacles, slots, close_up: Some(fit), records })
+    Some(Stage {
+        area,
+        viewport,
+        shapes,
+        cursors: Vec::new(),
+        trips,
+        obstacles,
+        slots,
+        close_up: Some(fit),
+        records,
+        is_cramped,
+    })
 }

@@ -3,7 +3,7 @@
 use kafka_lab_content::pacing::clock::ease;
 use kafka_lab_model::ids::{Endpoint, Tick};
 use kafka_lab_picture::close_up::{Flow, Resident, Tail, Zones, size};
-use kafka_lab_picture::cluster::{HOP_MS, REPLAY_NOTE, abbreviate};
+use kafka_lab_picture::cluster::{HOP_MS, KeyColours, REPLAY_NOTE, abbreviate};
 use kafka_lab_play::toy::Site;
 
 use super::drawing::{BAND, Drawing, MARGIN, PADDING, STATUS, Status, around};
@@ -13,7 +13,7 @@ use super::ways::{Client, Landing};
 use crate::kit::log;
 use crate::kit::machine::CHIP_HEIGHT;
 use crate::kit::mark::meter;
-use crate::kit::record;
+use crate::kit::record::Record;
 use crate::kit::wire::Curve;
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
 
@@ -99,7 +99,8 @@ pub(super) fn draw(zones: &Zones, now: Tick, mut drawing: Drawing, spare: f64) -
         let Some((flow, curve)) = flow.zip(route(&places, ends, channel)) else { continue };
         let at = curve.at(ease((now.0 - transfer.start.0) as f64 / HOP_MS as f64));
         let shape = Shape::new(format!("transfer/{}", transfer.id), at, tone(flow)).fixed();
-        drawing.add(record::chip(shape, around(8.0), transfer.keys.first().copied().flatten(), false));
+        drawing
+            .add(Record::hashed(KeyColours::USUAL, transfer.keys.first().copied().flatten()).draw(shape, around(8.0)));
     }
     let bottom = add_seats(&mut drawing, &places, bottom);
     let height = match is_tight {
@@ -204,7 +205,7 @@ fn add_tail(drawing: &mut Drawing, owner: &Resident, tail: &Tail, bounds: Bounds
     for (offset, key) in tail.records.iter().filter(|it| (tail.first..tail.first + Tail::SLOTS).contains(&it.0)) {
         let cell = rect(x(*offset) + 1.0, 0.0, pitch - 2.0, 17.0);
         placed.push(drawing.record_at(broker, *offset, cell.moved(shape.at)));
-        shape = record::chip(shape, cell, *key, *offset >= tail.mark);
+        shape = Record::hashed(KeyColours::USUAL, *key).striped(*offset >= tail.mark).draw(shape, cell);
     }
     drawing.add_log_button(&format!("records on {}", owner.body.full_name()), placed);
     if broker.is_none() {
@@ -215,7 +216,7 @@ fn add_tail(drawing: &mut Drawing, owner: &Resident, tail: &Tail, bounds: Bounds
     let slot = Bounds { x: log.x + x(end), width: pitch, ..log };
     drawing.landings.push(Landing { partition: drawing.partition, holder: broker, log, slot });
     let words = label(0.0, 33.0, format!("mark {}", abbreviate(tail.mark)), "high-watermark-fill");
-    drawing.add(shape.rect(rect(x(tail.mark) - 1.0, -3.0, 3.0, 23.0), 0.0, "high-watermark-fill").text(words));
+    drawing.add(log::high_watermark(shape, x(tail.mark), -3.0..20.0).text(words));
 }
 
 /// Adds the meters' title, and returns their width and the bytes that fill one.

@@ -170,7 +170,7 @@ fn lag_counts_the_records_that_a_group_has_not_read() {
 
 #[test]
 fn unreplicated_records_are_lost_and_later_truncated() {
-    check(LOSS, " lost", "cv-lost", "lost so far");
+    check(LOSS, " lost", "cell-lost", "lost so far");
     check(
         &format!("{LOSS}\nheal 1-2 both=true\nheal 1-3 both=true\nstart 1\nwait 3s"),
         "truncated",

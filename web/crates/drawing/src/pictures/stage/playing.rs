@@ -108,7 +108,7 @@ impl Playing {
 
     /// The records that are on their way now.
     #[must_use]
-    pub fn travellers(&self, progress: Progress<'_>, scroll_px: f64, layout: &Layout) -> Vec<Shape> {
+    pub fn travellers(&self, progress: Progress<'_>, scroll_px: f64) -> Vec<Shape> {
         let shapes = |trip: &Trip| trip.shapes(progress(&trip.message), scroll_px, &self.obstacles);
         self.trips.iter().flat_map(shapes).collect()
     }

@@ -1,10 +1,11 @@
 //! How much room each of a toy's controls needs, and how several share a line.
 
 use kafka_lab_picture::frame::picture::Size;
-use kafka_lab_play::toy::{Control, ControlKind};
+use kafka_lab_play::toy::{Control, ControlKind, Site};
 
 use super::GAP;
-use crate::paint::shape::{Bounds, TextStyle, rect};
+use crate::paint::path::Path;
+use crate::paint::shape::{Bounds, Point, Shape, TextStyle, rect};
 use crate::paint::text::width_px;
 
 pub(crate) const LINE: u16 = 30;
@@ -78,4 +79,26 @@ fn centre(row: &mut [(usize, Bounds)], area: Bounds) {
 pub fn has_two_lines(control: &Control, slot: Bounds) -> bool {
     let distance = |size: &Size| (f64::from(size.width) / f64::from(size.height) - slot.width / slot.height).abs();
     sizes(control).iter().min_by(|a, b| distance(a).total_cmp(&distance(b))).is_some_and(|it| it.height == TWO_LINES)
+}
+
+/// Whether a seat is too narrow for its control, even without most of its padding.
+pub(crate) fn is_cramped(control: &Control, seat: Bounds) -> bool {
+    sizes(control).iter().all(|size| f64::from(size.width) > seat.width + GAP)
+}
+
+/// A line from a machine to the middle of a row of its controls, and along the row. `index` is the first control's.
+pub(crate) fn tether(index: usize, site: Site, host: Bounds, row: Bounds) -> Shape {
+    const INSET: f64 = 16.0;
+    let class = match site {
+        Site::Writer | Site::Link => "cv-producer",
+        Site::Readers => "cv-consumer",
+        Site::Logs | Site::Leader | Site::Broker(_) => "cv-leading",
+    };
+    let (shape, y) = (Shape::new(format!("control-line/{index}"), Point::default(), class), row.center().y);
+    if (host.y..host.bottom()).contains(&y) {
+        return shape.path(Path::at(host.center().x, y).horizontal_to(row.center().x), "wire-line");
+    }
+    let x = row.center().x.min(host.right() - INSET).max(host.x + INSET);
+    let along = Path::at(x.min(row.x + INSET), y).horizontal_to(x.max(row.right() - INSET));
+    shape.path(along.move_to(x, y).vertical_to(if y < host.y { host.y } else { host.bottom() }), "wire-line")
 }

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kafka_lab_model::ids::{Endpoint, MessageKind, PartitionId, RecordId};
+use kafka_lab_model::ids::{Endpoint, MessageId, MessageKind, PartitionId, RecordId};
 use kafka_lab_picture::frame::picture::{Host, Instrument};
 use kafka_lab_picture::frame::{CellState, Frame, Membership, ReplicaRole, Tape, TapeId};
 use kafka_lab_picture::record_card::Log;
@@ -34,7 +34,7 @@ struct Reel {
     replies: BTreeSet<u32>,
     /// Where each partition of a close-up ended at first, and the records that have been seen to reach its brokers since.
     first_ends: BTreeMap<PartitionId, i64>,
-    landed: BTreeSet<(PartitionId, Endpoint, RecordId)>,
+    landed: BTreeSet<(PartitionId, MessageId, RecordId)>,
 }
 
 /// A game's picture as it is now.
@@ -108,7 +108,7 @@ impl Reel {
         for trip @ Trip { message, .. } in &stage.trips {
             if trip.progress(clock_ms) >= ARRIVED {
                 if let (Some(partition), Endpoint::Broker(_)) = (message.lane, message.id.to) {
-                    self.landed.extend(message.records.iter().map(|it| (partition, message.id.to, it.record)));
+                    self.landed.extend(message.records.iter().map(|it| (partition, message.id, it.record)));
                 }
                 self.delivered.extend(message.records.iter().map(|it| (it.record, message.id.to)));
                 self.replies.extend((message.id.kind == MessageKind::ProduceResponse).then_some(message.id.count));
@@ -121,7 +121,9 @@ impl Reel {
         let mut problems = Vec::new();
         for record in &stage.records {
             let Log::Partition(partition) = record.log else { continue };
-            let is_its_log = |(to, broker, _): &&_| *to == partition && record.holder.is_none_or(|it| it == *broker);
+            let is_its_log = |(to, message, _): &&(_, MessageId, _)| {
+                *to == partition && record.holder.is_none_or(|it| it == message.to)
+            };
             let end = self.first_ends.get(&partition).copied().unwrap_or(0);
             if record.offset >= end + self.landed.iter().filter(is_its_log).count() as i64 {
                 problems.push(format!("offset {} is in {partition} before it has arrived", record.offset));

@@ -16,7 +16,7 @@ pub use view::{still, toy_view};
 
 use kafka_lab_model::ids::{Endpoint, Tick};
 use kafka_lab_picture::frame::Frame;
-use kafka_lab_play::toy::{Detail, Toy, ToyFrame};
+use kafka_lab_play::toy::{Control, Detail, Site, Toy, ToyFrame};
 use kafka_lab_sim::command::Link;
 
 use self::areas::Areas;
@@ -133,23 +133,45 @@ impl ToyPicture {
                 self.stages = vec![stage];
                 true
             }
-            None => self.follow_logs(toy, frame, &areas.stages)?,
+            None => self.follow_logs(toy, frame, &areas)?,
         };
         (self.scale, self.readout, self.slots) = (plan.scale, areas.readout, Vec::new());
         for stage in &self.stages {
             self.slots.extend(stage.slots.iter().map(|(slot, bounds)| (*slot, stage.place(*bounds))));
         }
+        for (index, seat) in areas.controls {
+            self.hang(toy, index, seat);
+        }
         Some(has_changed)
     }
 
+    /// Puts a control above the first world, with a line to the client that it changes.
+    fn hang(&mut self, toy: &Toy, index: usize, seat: Bounds) {
+        let site = toy.controls[index].on;
+        let is_host = |slot: &Slot| match slot {
+            Slot::Machine(Endpoint::Producer(_), _) => site == Site::Writer,
+            Slot::Machine(Endpoint::Consumer(_), _) => site == Site::Readers,
+            _ => false,
+        };
+        if let Some((_, host)) = self.slots.iter().find(|(slot, _)| is_host(slot)) {
+            self.readout.push(controls::tether(index, site, *host, seat));
+        }
+        self.slots.push((Slot::Control(index), seat));
+    }
+
     /// The same for the stages with logs.
-    fn follow_logs(&mut self, toy: &Toy, frame: &ToyFrame, areas: &[Bounds]) -> Option<bool> {
+    fn follow_logs(&mut self, toy: &Toy, frame: &ToyFrame, areas: &Areas) -> Option<bool> {
         let (plan, is_last) = (self.plans[0], self.plans.len() == 1);
         let stages = frame.worlds.iter().filter_map(|world| world.stage.clone());
         let mut frames = Vec::from_iter(stages.map(|stage| Frame { tick: Tick::ZERO, ..stage }));
         for (world, frame) in frames.iter_mut().enumerate() {
-            stage::seat_controls(toy, world, frame, plan.has_flanks);
+            let is_own = |index, control: &Control| {
+                control.world.is_none_or(|own| own == world)
+                    && areas.controls.iter().all(|(shared, _)| *shared != index)
+            };
+            stage::seat_controls(toy, &is_own, frame, plan.has_flanks);
         }
+        let areas = &areas.stages[..];
         if frames == self.frames && self.stages.iter().map(|it| &it.area).eq(areas) {
             return Some(false);
         }

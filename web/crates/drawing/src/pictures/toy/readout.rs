@@ -5,7 +5,8 @@ use std::ops::Range;
 use kafka_lab_play::toy::{Bar, Chart, ChartKind, Lane, MoveMark, Toy, WorldFrame};
 
 use super::{columns, stack, take_top};
-use crate::kit::{key_fill, machine, record};
+use crate::kit::record::{Face, Record};
+use crate::kit::{key_fill, machine};
 use crate::paint::path::Path;
 use crate::paint::shape::{Bounds, Line, Point, Shape, TextStyle, grow, label, point, rect};
 use crate::paint::text::{self, width_px};
@@ -16,6 +17,9 @@ const FIGURE_GAP: f64 = 14.0;
 /// Left of a chart, for the numbers of its scale.
 const AXIS: f64 = 32.0;
 const LANE_NAME: f64 = 68.0;
+/// From a narrow world's edge to the end of its producer's chip.
+const WRITER_PX: f64 = 125.0;
+const NARROW_PX: f64 = 220.0;
 const PLOT_PX_MIN: f64 = 28.0;
 
 fn tone(toy: &Toy, index: usize) -> &'static str {
@@ -86,6 +90,12 @@ pub(super) fn heading(
         return (height * place(shapes, figures, Bounds { x, width: line.right() - x, ..line }), true);
     }
     shapes.push(title(format!("{prefix}name"), &world.name, line, name_style));
+    // A narrow world has room for short figures beside its producer, one above the other.
+    if line.width < NARROW_PX && figures.iter().all(|(_, width)| *width <= line.width - WRITER_PX) {
+        let widest = figures.iter().map(|(_, width)| *width).fold(0.0, f64::max);
+        place(shapes, figures, rect(line.right() - widest, line.bottom() + 2.0, widest, height));
+        return (height, name <= line.width);
+    }
     let lines = match name + width + FIGURE_GAP <= line.width {
         true => place(shapes, figures, Bounds { x: line.right() - width, width, ..line }),
         false => 1.0 + place(shapes, figures, line.moved(point(0.0, height))),
@@ -181,7 +191,9 @@ fn bar(bar: &Bar, place: Bounds, top: i64) -> Shape {
     let hue = key_fill::hue(bar.key.as_deref());
     let shape = match () {
         () if !bar.label.is_empty() => shape.rect(area, 2.0, "tone-fill"),
-        () if (bar.is_open || bar.has_failed) && height >= 8.0 => record::blank(shape, area, hue, !bar.has_failed),
+        () if (bar.is_open || bar.has_failed) && height >= 8.0 => {
+            Record::coloured(hue, Face::Blank).striped(!bar.has_failed).draw(shape, area)
+        }
         () => shape.rect(area, 2.0, hue.swatch),
     };
     shape.text(label(0.0, 14.0, bar.label.clone(), "tone-text").centred())

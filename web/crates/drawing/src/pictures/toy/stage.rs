@@ -4,7 +4,7 @@ use kafka_lab_model::ids::{BrokerId, Endpoint};
 use kafka_lab_picture::frame::picture::{Host, Instrument};
 use kafka_lab_picture::frame::{Frame, Tape, TapeId};
 use kafka_lab_picture::record_card::RecordLocation;
-use kafka_lab_play::toy::{Site, Toy};
+use kafka_lab_play::toy::{Control, Site, Toy};
 use kafka_lab_sim::command::Link;
 
 use super::{Slot, controls};
@@ -37,11 +37,13 @@ pub struct Stage {
     pub(crate) close_up: Option<close_up::Fit>,
     /// The records in a close-up.
     pub(crate) records: Vec<RecordLocation>,
+    /// A control has no room.
+    pub(crate) is_cramped: bool,
 }
 
-/// Makes room for each control that acts in a world, on what it changes. Beside a flank, a link's control hangs on its
+/// Makes room for each of a world's own controls, on what it changes. Beside a flank, a link's control hangs on its
 /// wire instead.
-pub(super) fn seat_controls(toy: &Toy, world: usize, frame: &mut Frame, has_flanks: bool) {
+pub(super) fn seat_controls(toy: &Toy, is_own: &dyn Fn(usize, &Control) -> bool, frame: &mut Frame, has_flanks: bool) {
     let actor = |is_it: fn(&Endpoint) -> bool| frame.actors.iter().map(|it| it.id).find(is_it).map(Host::Node);
     let (writer, reader) =
         (actor(|id| matches!(id, Endpoint::Producer(_))), actor(|id| matches!(id, Endpoint::Consumer(_))));
@@ -53,7 +55,7 @@ pub(super) fn seat_controls(toy: &Toy, world: usize, frame: &mut Frame, has_flan
     let is_replicated = frame.tapes.len() > 1 && !frame.has_lanes();
     // A leader that is down keeps its control until another has been elected.
     let believed = frame.tapes.iter().filter_map(|tape| tape.standing.as_ref()?.belief).max_by_key(|it| it.epoch);
-    for (index, control) in toy.controls.iter().enumerate().filter(|(_, it)| it.world.is_none_or(|own| own == world)) {
+    for (index, control) in toy.controls.iter().enumerate().filter(|(index, control)| is_own(*index, control)) {
         let host = match control.on {
             Site::Writer => writer.clone(),
             Site::Readers => reader.clone(),
@@ -97,7 +99,18 @@ impl Stage {
         }
         let trips = frame.messages.iter().filter_map(|message| traffic::trip(message, frame, layout)).collect();
         let (viewport, obstacles, records) = (layout.viewport(), Obstacles::default(), Vec::new());
-        let mut stage = Stage { area, viewport, shapes, cursors, trips, obstacles, slots, close_up: None, records };
+        let mut stage = Stage {
+            area,
+            viewport,
+            shapes,
+            cursors,
+            trips,
+            obstacles,
+            slots,
+            close_up: None,
+            records,
+            is_cramped: false,
+        };
         stage.hang_link_controls(toy, frame, layout);
         stage.add_machine_slots(frame, layout);
         stage
@@ -145,7 +158,9 @@ impl Stage {
     }
 
     pub(super) fn fits(&self) -> bool {
-        self.viewport.width <= self.area.width + 0.5 && self.viewport.height <= self.area.height + 0.5
+        !self.is_cramped
+            && self.viewport.width <= self.area.width + 0.5
+            && self.viewport.height <= self.area.height + 0.5
     }
 
     /// Each message as far along as this time says. Without a time, it is in the middle of its way.

@@ -2,16 +2,17 @@
 
 use kafka_lab_analysis::cast::Cast;
 use kafka_lab_picture::close_up::{Entry, EntryState, Fences, Ledger};
+use kafka_lab_picture::cluster::KeyColours;
 
 use super::super::drawing::{BAND, Drawing, PADDING, around};
 use super::super::ways::Landing;
 use super::layout::{CELL, INPUT_ROW, Layout};
 use super::{TRANSACTION, add_route};
-use crate::kit::machine::{self, Band, Icon};
+use crate::kit::machine::{self, Band, Icon, Kind, Machine};
+use crate::kit::record::{Face, Record, State};
 use crate::kit::wire::{self, Route};
-use crate::kit::{key_fill, log, mark, record};
-use crate::paint::shape::{Bounds, Point, Shape, TextStyle, grow, label, point, rect};
-use crate::paint::text::width_px;
+use crate::kit::{log, mark};
+use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
 
 const MARKER_PITCH: f64 = 24.0;
 /// A lower record only has its key.
@@ -60,8 +61,8 @@ fn border(columns: &[(i64, f64)], offset: i64) -> f64 {
 /// How a topic's machine looks, and which broker that is.
 pub(super) fn broker(ledger: &Ledger, cast: &Cast) -> ((&'static str, Icon), String) {
     match ledger.leader {
-        Some(id) => (("cv-leading", Icon::Broker), cast.label(format!("on broker {id}"))),
-        None => (("cv-crashed", Icon::Stopped), "no leader".to_owned()),
+        Some(id) => (Machine::LEADER.look(), cast.label(format!("on broker {id}"))),
+        None => (Machine::LEADER.crashed_if(true).look(), "no leader".to_owned()),
     }
 }
 
@@ -71,25 +72,17 @@ fn add_broker(drawing: &mut Drawing, ledger: &Ledger, area: Bounds) {
 }
 
 pub(super) fn entry(key: String, at: Point, it: &Entry, cell: Bounds) -> Shape {
-    let class = match it.state {
-        EntryState::Aborted => "asleep tone-quiet",
-        EntryState::Twice => "tone-danger loud",
-        _ => TRANSACTION,
+    let (class, state) = match it.state {
+        EntryState::Counts => (TRANSACTION, State::Plain),
+        EntryState::Open => (TRANSACTION, State::Open),
+        EntryState::Aborted => ("asleep tone-quiet", State::Aborted),
+        EntryState::Twice => ("tone-danger loud", State::Wrong),
     };
-    let shape = Shape::new(key, at, class);
-    let shape = match () {
-        () if cell.height >= LOW => record::face(shape, cell, Some(&it.key), Some(&it.value), false),
-        () if cell.width < width_px(&it.key, TextStyle::Small) + 4.0 || cell.width < LOW => {
-            record::small(shape, cell, Some(&it.key), false)
-        }
-        () => record::blank(shape, cell, key_fill::hue(Some(&it.key)), false)
-            .text(label(cell.center().x, cell.center().y + 3.0, it.key.clone(), "cell-key on-key").centred()),
+    let record = match () {
+        () if cell.width < LOW => Record::small(KeyColours::USUAL, Some(&it.key)),
+        () => Record::new(KeyColours::USUAL, Some(&it.key), Some(&it.value)),
     };
-    match it.state {
-        EntryState::Counts => shape,
-        EntryState::Aborted => record::strike(shape, cell, "aborted-strike"),
-        EntryState::Open | EntryState::Twice => shape.rect(grow(cell, 1.0), record::RADIUS + 1.0, "tone-bar"),
-    }
+    record.with_state(state).draw(Shape::new(key, at, class), cell)
 }
 
 /// Adds the records and markers that fit, without their track. With `has_words`, a record's state is named under it.
@@ -106,7 +99,9 @@ pub(super) fn add_log(drawing: &mut Drawing, ledger: &Ledger, area: Bounds, orig
             let word = label(cell.center().x, cell.height + 18.0, word.into(), "tone-text").centred();
             drawing.add_from(Some(origin), entry(key, at, it, cell).text(word));
         } else if let Some((_, aborts)) = ledger.markers.iter().find(|(at, _)| *at == offset) {
-            let shape = record::marker(Shape::new(key, point(x + 9.0, area.center().y), ""), around(9.5), *aborts);
+            let shape = Record::grey(Face::Blank)
+                .with_state(State::Marker { aborts: *aborts })
+                .draw(Shape::new(key, point(x + 9.0, area.center().y), ""), around(11.0));
             drawing.add_record_button(ledger.partition, offset, "marker", around(12.0).moved(shape.at));
             drawing.add_from(Some(shape.at + point(0.0, 100.0)), shape);
         }
@@ -222,7 +217,7 @@ pub(super) fn open_record(fences: &Fences, area: Bounds, columns: &Columns) -> O
 pub(super) fn add_reader(drawing: &mut Drawing, fences: &Fences, layout: &Layout) {
     const STEP: f64 = 43.0;
     let (area, from) = (layout.reader, point(layout.output.right(), layout.entrance(false).y));
-    drawing.add_machine("reader", area, ("cv-consumer", Icon::Consumer), ["readers", ""]);
+    drawing.add_machine("reader", area, Machine::running(Kind::Consumer).look(), ["readers", ""]);
     let route = match layout.is_wide {
         true => Route::new(from, &[], point(area.x, from.y), 0.0),
         false => {

@@ -92,7 +92,7 @@ fn look(program: &Program) -> (&'static str, Icon) {
 fn wire_class(program: &Program, usual: &'static str) -> &'static str {
     // With two programs, the wires that matter stand out.
     let is_idle = !program.is_reading && program.requests.iter().all(|it| it.progress == Progress::Handled);
-    if is_idle || program.writer.health != Health::Up { "wire unused" } else { usual }
+    if is_idle || program.writer.health != Health::Up { wire::UNUSED } else { usual }
 }
 
 /// Its producer's state and button, and then its consumer's.

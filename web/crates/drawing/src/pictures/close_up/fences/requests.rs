@@ -1,10 +1,12 @@
 //! Requests with their stamps, the walls that check them, and their replies.
 
 use kafka_lab_picture::close_up::{Cargo, Fence, Fences, Gate, Progress, Request};
+use kafka_lab_picture::cluster::KeyColours;
 
 use super::super::drawing::{Drawing, around};
 use super::layout::{CELL, Layout};
-use crate::kit::{mark, record};
+use crate::kit::mark;
+use crate::kit::record::{self, Record};
 use crate::paint::shape::{Bounds, Line, Point, Shape, TextStyle, label, point, rect};
 use crate::paint::text::{elide, width_px};
 
@@ -144,7 +146,9 @@ pub(super) fn parcel(request: &Request, face: Bounds) -> (Shape, &'static str) {
     };
     let shape = Shape::new(format!("request/{}", request.id), point(0.0, 0.0), class);
     match &request.cargo {
-        Cargo::Record { key, value, .. } => (record::face(shape, face, Some(key), Some(value), false), note),
+        Cargo::Record { key, value, .. } => {
+            (Record::new(KeyColours::USUAL, Some(key), Some(value)).draw(shape, face), note)
+        }
         Cargo::Offset { offset, .. } => (offset_face(shape, face, "offset", *offset), note),
     }
 }

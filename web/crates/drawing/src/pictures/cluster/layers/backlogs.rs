@@ -2,7 +2,9 @@
 
 use kafka_lab_picture::cluster::{Client, ClusterState, Health, KeyColours, KeyHash, RECORDS_MAX, TREND_SAMPLES};
 
-use crate::kit::{log, machine, record};
+use crate::kit::log;
+use crate::kit::machine::Machine;
+use crate::kit::record::Record;
 use crate::paint::path::Path;
 use crate::paint::shape::{Bounds, Shape, point};
 use crate::pictures::cluster::layout::{Card, Layout, TRAY_PITCH, rect};
@@ -40,7 +42,7 @@ fn tray(mut shape: Shape, bounds: Bounds, keys: &[Option<KeyHash>], colours: &Ke
     let corners = (0..rows * columns).map(|slot| point(bounds.x, bounds.y) + corner(slot));
     for (at, key) in corners.zip(keys) {
         let cell = rect(at.x, at.y, TRAY_PITCH - 3.0, TRAY_PITCH - 3.0);
-        shape = record::chip_in(colours, shape, cell, *key, false);
+        shape = Record::hashed(colours, *key).draw(shape, cell);
     }
     shape
 }
@@ -57,7 +59,8 @@ pub(super) fn trends(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
         let bends = (1..last).filter(|index| samples[index - 1..=index + 1] != [samples[*index]; 3]);
         let line = Path::through(&[0].into_iter().chain(bends).chain([last]).map(at).collect::<Vec<_>>());
         let fill = line.clone().vertical_to(area.bottom()).horizontal_to(x(0)).close();
-        let class = if backlog.delayed.is_empty() { machine::class(node.entity, node.health) } else { "cv-lagging" };
+        let class =
+            if backlog.delayed.is_empty() { Machine::new(node.entity, node.health).class() } else { "cv-lagging" };
         let shape = Shape::new(
             format!("trend/{}", node.name),
             card.origin(),

@@ -1,8 +1,8 @@
 //! The boxes of zones and nodes, with their text and countdowns.
 
-use kafka_lab_picture::cluster::{ClusterState, Entity, Health, Node, Note};
+use kafka_lab_picture::cluster::{ClusterState, Entity, Node, Note};
 
-use crate::kit::machine::{self, Band, Density, Icon};
+use crate::kit::machine::{self, Band, Density, Duty, Machine};
 use crate::kit::{button, fault, mark};
 use crate::paint::shape::{Point, Role, Shape, point};
 use crate::paint::subject::endpoint;
@@ -26,15 +26,14 @@ pub(super) fn badges(_: &ClusterState, layout: &Layout) -> Vec<Shape> {
 }
 
 fn node_shapes(node: &Node, card: &Card) -> Vec<Shape> {
-    let class = match node.health {
-        Health::Up if matches!(node.entity, Entity::Group(_)) && node.notes.contains(&Note::Rebalancing) => {
-            "cv-group cv-rebalancing"
-        }
-        Health::Up if card.is_folded => machine::FOLDED,
-        Health::Up if node.notes.contains(&Note::Standby) => "cv-standby",
-        Health::Up if matches!(node.entity, Entity::Broker(_)) && node.notes.contains(&Note::Fenced) => "cv-fenced",
-        health => machine::class(node.entity, health),
+    let duty = match node.entity {
+        Entity::Group(_) if node.notes.contains(&Note::Rebalancing) => Duty::Rebalancing,
+        _ if card.is_folded => Duty::Folded,
+        _ if node.notes.contains(&Note::Standby) => Duty::Standby,
+        Entity::Broker(_) if node.notes.contains(&Note::Fenced) => Duty::Fenced,
+        _ => Duty::Usual,
     };
+    let (class, icon) = Machine::new(node.entity, node.health).on_duty(duty).look();
     let plate = card.nameplate.moved(card.origin());
     let band = if card.density == Density::Row { Band::Side(plate.width) } else { Band::Top(plate.height) };
     let mut shape = machine::chassis(node.full_name(), card.bounds, band, class);
@@ -45,7 +44,7 @@ fn node_shapes(node: &Node, card: &Card) -> Vec<Shape> {
         shape = mark::meter(shape, track, (session.remaining_ms, session.timeout_ms), "cv-warning");
     }
     let name = Shape::new(format!("name/{}", node.full_name()), point(plate.x, plate.y), class);
-    let (icon, size) = (Icon::of(node.entity, node.health), (plate.width, plate.height));
+    let size = (plate.width, plate.height);
     let name = match card.density {
         Density::Card => machine::nameplate(name, icon, &card.name, size).0,
         Density::Row => machine::row_nameplate(name, &card.name, &card.band_notes, size),

@@ -14,8 +14,7 @@ pub(super) use subjects::subject_bounds;
 use kafka_lab_picture::cluster::ClusterState;
 
 use super::layout::Layout;
-use crate::paint::path::Path;
-use crate::paint::shape::{Plane, Point, Shape};
+use crate::paint::shape::{Plane, Shape};
 
 /// Everything that doesn't move, back to front.
 pub(super) fn still(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
@@ -33,9 +32,4 @@ pub(super) fn still(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
     ];
     let shapes = layers.into_iter().flat_map(|layer| layer(state, layout)).chain(subjects::highlights(state, layout));
     shapes.map(|shape| Shape { plane: Plane::Scrolled, ..shape }).collect()
-}
-
-fn cross(Point { x, y }: Point, radius: f64) -> Path {
-    let [left, top, right, bottom] = [x - radius, y - radius, x + radius, y + radius];
-    Path::at(left, top).line_to(right, bottom).move_to(right, top).line_to(left, bottom)
 }

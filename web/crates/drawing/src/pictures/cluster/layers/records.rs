@@ -3,9 +3,8 @@
 use kafka_lab_model::ids::{Endpoint, Tick};
 use kafka_lab_picture::cluster::{ClusterFrame, HOP_MS, KeyColours, Transfer};
 
-use super::cross;
 use super::wires::Course;
-use crate::kit::record::chip_in;
+use crate::kit::record::{Record, cross};
 use crate::paint::shape::{Point, Shape};
 use crate::pictures::cluster::layout::{Card, Layout, rect};
 
@@ -71,7 +70,7 @@ fn record(transfer: &Transfer, at: Point, size: f64, colours: &KeyColours) -> Sh
     let mut shape = Shape::new(format!("record/{}", transfer.id), at, class).fixed();
     for (depth, key) in transfer.keys.iter().enumerate().rev() {
         let top = -size / 2.0 - 3.0 * depth as f64;
-        shape = chip_in(colours, shape, rect(-size / 2.0, top, size, size), *key, false);
+        shape = Record::hashed(colours, *key).draw(shape, rect(-size / 2.0, top, size, size));
     }
     if transfer.dropped { shape.path(cross(Point::default(), 4.0), "cv-cross") } else { shape }
 }

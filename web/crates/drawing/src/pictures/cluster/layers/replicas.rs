@@ -1,12 +1,10 @@
 //! Each replica: a chip that shows its role, the end of its log, and its most important note.
 
-use kafka_lab_picture::cluster::{
-    Cell, ClusterState, Health, KeyColours, Note, RecordKind, ReplicaRole, ReplicaRow, Tone,
-};
+use kafka_lab_picture::cluster::{Cell, ClusterState, Health, KeyColours, Note, ReplicaRole, ReplicaRow, Tone};
 use kafka_lab_picture::frame::Term;
 
-use super::cross;
-use crate::kit::{log, record};
+use crate::kit::log;
+use crate::kit::record::{self, Face, Record, State};
 use crate::paint::path::Path;
 use crate::paint::shape::{Anchor, Bounds, Line, Shape, TextStyle, point};
 use crate::paint::text::{elide, width_px};
@@ -81,26 +79,20 @@ fn marks(mut shape: Shape, row: &ReplicaRow, tile: &Tile, state: &ClusterState) 
     if let Some(x) =
         tile.boundary(row.last_stable_offset).filter(|_| leads && row.last_stable_offset < row.high_watermark)
     {
-        shape = shape.rect(rect(x - 1.25, tile.chip.y, 2.5, tile.chip.height), 1.0, "cv-marker");
+        shape = log::last_stable(shape, x, tile.chip.y..tile.chip.bottom());
     }
     match tile.boundary(row.high_watermark).filter(|_| leads && state.shows(Term::HighWatermark)) {
-        Some(x) => shape.rect(rect(x - 1.25, tile.chip.y, 2.5, tile.chip.height), 1.0, "high-watermark-fill"),
+        Some(x) => log::high_watermark(shape, x, tile.chip.y..tile.chip.bottom()),
         None => shape,
     }
 }
 
 fn record(shape: Shape, cell: &Cell, bounds: Bounds, is_striped: bool, colours: &KeyColours) -> Shape {
-    let chip = |shape| record::chip_in(colours, shape, bounds, cell.key, is_striped);
-    match cell.kind {
-        // A copy that the leader lacks isn't necessarily lost: its producer may send it again.
-        _ if cell.diverged => shape.rect(bounds, 3.0, "cv-diverged"),
-        RecordKind::Plain | RecordKind::InCommittedTransaction => chip(shape),
-        RecordKind::InOpenTransaction => chip(shape).rect(bounds, 3.0, "cv-open"),
-        RecordKind::Aborted => record::strike(shape.rect(bounds, 3.0, "cv-aborted"), grow(bounds, 2.0), "cv-aborted"),
-        RecordKind::CommitMarker | RecordKind::AbortMarker => {
-            record::marker(shape, bounds, cell.kind == RecordKind::AbortMarker)
-        }
+    // A copy that the leader lacks isn't necessarily lost: its producer may send it again.
+    if cell.diverged {
+        return shape.rect(bounds, 3.0, "cv-diverged");
     }
+    Record::hashed(colours, cell.key).with_state(cell.kind.into()).striped(is_striped).draw(shape, bounds)
 }
 
 /// A dash for each offset that has been compacted away or deleted, and a bracket at the log start.
@@ -118,13 +110,9 @@ fn removed(shape: Shape, row: &ReplicaRow, tile: &Tile) -> Shape {
 /// A chevron where the log goes on beyond the start of its row.
 fn older(shape: Shape, row: &ReplicaRow, tile: &Tile) -> Shape {
     match tile.boundary(tile.window.start).filter(|_| row.log_start < tile.window.start.min(row.log_end)) {
-        Some(x) => shape.path(Path::at(x, tile.chip.center().y - 4.0).glyph("l-3 4l3 4"), "cv-older"),
+        Some(x) => log::older(shape, point(x, tile.chip.center().y)),
         None => shape,
     }
-}
-
-fn lost(shape: Shape, bounds: Bounds) -> Shape {
-    shape.rect(bounds, 2.0, "cv-lost").path(cross(bounds.center(), 3.0), "cv-cross")
 }
 
 /// A tile without room for text gets a mark on its chip's corner instead.
@@ -144,7 +132,7 @@ fn note(mut shape: Shape, row: &ReplicaRow, tile: &Tile) -> Shape {
         shape = shape.text(Line { anchor: Anchor::End, ..line });
     }
     match (note, note.tone()) {
-        (Note::Lost(_), _) => lost(shape, mark),
+        (Note::Lost(_), _) => Record::grey(Face::Swatch(None)).with_state(State::Lost).draw(shape, mark),
         (Note::Truncated { to, .. }, _) => {
             let top = Path::at(tile.boundary(*to).unwrap_or(mark.center().x) - 2.0, middle - 10.0);
             shape.path(top.glyph("l4 4l-4 4l4 4l-4 4l4 4"), "cv-tear")

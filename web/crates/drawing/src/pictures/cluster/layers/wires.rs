@@ -2,9 +2,10 @@
 
 use kafka_lab_model::ids::PartitionId;
 use kafka_lab_picture::cluster::{ClusterState, Entity, Health, ReplicaRole};
+use kafka_lab_sim::command::Link;
 
 use crate::kit::fault;
-use crate::kit::wire::{Curve, Route, port};
+use crate::kit::wire::{Curve, Fault, Route, Wire, port};
 use crate::paint::path::Path;
 use crate::paint::shape::{Point, Role, Shape, point};
 use crate::paint::subject::endpoint;
@@ -90,17 +91,15 @@ pub(super) fn connections(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
             let (path, ends) = course.path_and_ends();
             if add_once(&mut drawn, (ends, is_stalled)) {
                 let is_cut = is_cut(state, card.entity, target.entity);
-                let (class, is_stalled) = match () {
-                    () if is_cut => (fault::CUT, false),
-                    () if is_producer => ("cv-producer", is_stalled),
-                    () => ("cv-consumer", is_stalled),
-                };
-                let line = Shape::new(format!("wire/{name}/{partition}"), Point::default(), class)
+                let fault = if is_cut { Some(Fault::Cut) } else { is_stalled.then_some(Fault::Stalled) };
+                let Some(from) = endpoint(card.entity) else { continue };
+                let wire = Wire { link: Link { from, to: (*leader).into() }, fault, is_in_use: true };
+                let line = Shape::new(format!("wire/{name}/{partition}"), Point::default(), wire.class())
                     .with_role(Role::Wire)
-                    .path(path, if is_stalled { "wire-line cv-wire cv-stalled" } else { "wire-line cv-wire" });
+                    .path(path, "wire-line cv-wire");
                 shapes.push(ends.into_iter().fold(line, port));
                 if is_cut {
-                    shapes.push(fault::sign(format!("sign/{name}/{partition}"), course.at(0.5), fault::CUT));
+                    shapes.push(fault::sign(format!("sign/{name}/{partition}"), course.at(0.5), Fault::Cut));
                 }
             }
         }
@@ -188,8 +187,8 @@ pub(super) fn broken(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
             }
         } else if !connects(from.entity, to.entity) && !connects(to.entity, from.entity) {
             let curve = between(layout, from, to);
-            shapes.push(curve.wire(format!("cut/{link}"), fault::CUT));
-            shapes.push(fault::sign(format!("sign/{link}"), curve.at(0.5), fault::CUT));
+            shapes.push(curve.wire(format!("cut/{link}"), Fault::Cut.class()));
+            shapes.push(fault::sign(format!("sign/{link}"), curve.at(0.5), Fault::Cut));
         }
     }
     shapes

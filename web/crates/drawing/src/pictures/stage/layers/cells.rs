@@ -7,9 +7,9 @@ use kafka_lab_picture::frame::picture::Annotation;
 use kafka_lab_picture::frame::{Cell, CellKind, CellState, Frame, Health, ReplicaRole, Tape, TapeId};
 
 use super::{annotations, tape_key};
-use crate::kit::record::{self, RADIUS};
+use crate::kit::record::{self, Face, RADIUS, Record, State};
 use crate::paint::path::Path;
-use crate::paint::shape::{Anchor, Bounds, Line, Role, Shape, TextStyle, label, point};
+use crate::paint::shape::{Bounds, Role, Shape, TextStyle, label, point};
 use crate::paint::subject::Subject;
 use crate::paint::text;
 use crate::pictures::stage::labels;
@@ -104,27 +104,30 @@ fn draw(tape: &Tape, cell: &Cell, row: &TapeRow, layout: &Layout) -> Shape {
             Bounds { x: 0.0, y: 0.0, ..area },
         );
     let area = Bounds { x: 0.0, y: 0.0, ..area };
-    if cell.state == CellState::Lost {
-        return lost(shape, area);
-    }
-    match cell.kind {
-        // The keys of Kafka's own topics are ids.
-        CellKind::Record if matches!(tape.id, TapeId::Partition(id) if id.topic.is_internal()) => record(
-            shape,
-            tape,
-            &Cell { key: cell.key.as_ref().map(|key| labelled_key(key, area, layout)), ..cell.clone() },
-            area,
-            layout,
-        ),
-        CellKind::Record => record(shape, tape, cell, area, layout),
-        CellKind::Tombstone => record::tombstone(&layout.key_colours, shape, area, cell.key.as_deref()),
-        CellKind::Aborted => record::strike(record(shape, tape, cell, area, layout), area, "aborted-strike"),
-        CellKind::CommitMarker => marker(shape, "C", cell.value.as_deref(), area),
-        CellKind::AbortMarker => marker(shape, "A", cell.value.as_deref(), area),
-        CellKind::OtherControl => marker(shape, "·", None, area),
-        CellKind::EmptyBatch => shape.rect(inset(area), RADIUS, "cell-outline"),
-        CellKind::Gap => shape.rect(inset(area), RADIUS, "cell-gap"),
-    }
+    // The keys of Kafka's own topics are ids.
+    let is_internal = matches!(tape.id, TapeId::Partition(id) if id.topic.is_internal());
+    let id = cell
+        .key
+        .as_ref()
+        .filter(|_| is_internal && cell.kind == CellKind::Record)
+        .map(|key| labelled_key(key, area, layout));
+    let value = cell.value.as_deref().map(|value| short_state(tape, value));
+    let record = Record::new(&layout.key_colours, id.as_deref().or(cell.key.as_deref()), value);
+    let state = match cell.kind {
+        _ if cell.state == CellState::Lost => {
+            let face = if area.width < record::FACE_PX_MIN { Face::Swatch(None) } else { Face::Line("lost") };
+            return Record::grey(face).with_state(State::Lost).draw(shape, area);
+        }
+        CellKind::Record => State::Plain,
+        CellKind::Tombstone => State::Tombstone,
+        CellKind::Aborted => State::Aborted,
+        CellKind::CommitMarker => State::Marker { aborts: false },
+        CellKind::AbortMarker => State::Marker { aborts: true },
+        CellKind::OtherControl => return shape.path(record::diamond(area), "marker-diamond"),
+        CellKind::EmptyBatch => return shape.rect(inset(area), RADIUS, "cell-outline"),
+        CellKind::Gap => return shape.rect(inset(area), RADIUS, "cell-gap"),
+    };
+    record.with_state(state).striped(cell.state == CellState::NotCommitted).draw(shape, area)
 }
 
 /// Such as "pac…/0" for `c1/0`.
@@ -155,17 +158,6 @@ fn inset(area: Bounds) -> Bounds {
     Bounds { x: 0.5, y: 0.5, width: area.width - 1.0, height: area.height - 1.0 }
 }
 
-fn record(shape: Shape, tape: &Tape, cell: &Cell, area: Bounds, layout: &Layout) -> Shape {
-    let value = cell.value.as_deref().map(|value| short_state(tape, value));
-    record::face_in(
-        &layout.key_colours,
-        shape,
-        area,
-        [cell.key.as_deref(), value],
-        cell.state == CellState::NotCommitted,
-    )
-}
-
 /// Kafka's names of a transaction's states are too long for a cell, and begin alike.
 fn short_state<'a>(tape: &Tape, value: &'a str) -> &'a str {
     match (&tape.id, value) {
@@ -179,31 +171,6 @@ fn short_state<'a>(tape: &Tape, value: &'a str) -> &'a str {
         },
         _ => value,
     }
-}
-
-/// A diamond with a letter: a transaction's end, not a record. Its producer epoch is under it, where that is known.
-fn marker(shape: Shape, letter: &str, epoch: Option<&str>, area: Bounds) -> Shape {
-    const EPOCH_PX: f64 = 13.0;
-    let epoch = epoch.filter(|_| area.height >= 32.0);
-    let height = if epoch.is_some() { area.height - EPOCH_PX } else { area.height };
-    let (middle_x, middle_y) = (area.width / 2.0, height / 2.0);
-    let diamond = Path::at(middle_x, 2.0).line_to(middle_x + 14.0, middle_y).line_to(middle_x, height - 2.0);
-    let diamond = diamond.line_to(middle_x - 14.0, middle_y).close();
-    let line =
-        |y, style, text| Line { at: point(middle_x, y), anchor: Anchor::Middle, style, class: "marker-letter", text };
-    let epoch = epoch.map(|epoch| line(area.height - 2.0, TextStyle::Small, format!("ep.{epoch}")));
-    let letter = line(height / 2.0 + 4.5, TextStyle::SmallBold, letter.to_owned());
-    epoch.into_iter().fold(shape.path(diamond, "marker-diamond").text(letter), Shape::text)
-}
-
-fn lost(shape: Shape, area: Bounds) -> Shape {
-    let outline = Bounds { x: 1.0, y: 1.0, width: area.width - 2.0, height: area.height - 2.0 };
-    let word = if area.width < record::FACE_PX_MIN { "×" } else { "lost" };
-    shape.rect(outline, RADIUS, "cell-lost").text(
-        label(area.width / 2.0, area.height / 2.0 + 4.5, word.to_owned(), "lost-word")
-            .styled(TextStyle::SmallBold)
-            .centred(),
-    )
 }
 
 /// The log start: what lies left of it is torn off, though it may still be on disk.

@@ -3,12 +3,12 @@
 use kafka_lab_model::ids::Endpoint;
 use kafka_lab_picture::frame::{FlyingMessage, Frame, ReplicaRole, TapeId};
 use kafka_lab_play::actions::Target;
-use kafka_lab_sim::command::Link;
 
 use crate::kit::button;
+use crate::kit::key_fill;
+use crate::kit::record::{self, Record};
 use crate::kit::trip::key;
 use crate::kit::wire::Route;
-use crate::kit::{key_fill, record};
 use crate::paint::key::Key;
 use crate::paint::shape::{Bounds, Plane, Point, Role, Shape, TextStyle, grow, label, point, rect};
 use crate::paint::subject::Subject;
@@ -198,7 +198,7 @@ fn draw(message: &FlyingMessage, frame: &Frame, layout: &Layout) -> Shape {
         let (cell, key) = (rect(x, area.y, metrics.cell_width, cell_height), carried.key.as_deref());
         shape = shape.holding(Some(carried.record), point(cell.x, cell.y));
         if index < faces {
-            shape = record::face_in(&layout.key_colours, shape, cell, [key, carried.value.as_deref()], false);
+            shape = Record::new(&layout.key_colours, key, carried.value.as_deref()).draw(shape, cell);
         } else if index < 3 {
             let depth = -3.0 * index as f64;
             shape = shape.rect(

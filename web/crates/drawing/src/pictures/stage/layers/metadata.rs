@@ -4,7 +4,7 @@ use kafka_lab_model::ids::{Endpoint, Offset};
 use kafka_lab_picture::frame::{Frame, MetadataCell, MetadataView};
 
 use crate::kit::machine::{self, Band, Icon};
-use crate::kit::record;
+use crate::kit::record::{self, Face, Record};
 use crate::paint::shape::{Bounds, Shape, TextStyle, label, point, rect};
 use crate::paint::subject::Subject;
 use crate::paint::text;
@@ -63,8 +63,9 @@ fn name(view: &MetadataView, area: Bounds, naming: Naming<'_>) -> Shape {
 fn draw(record: &MetadataCell, x: f64, y: f64) -> Shape {
     let class = if record.is_committed { "cell" } else { "cell uncommitted" };
     let shape = Shape::new(format!("metadata/{}", record.offset), point(x, y), class).fixed();
-    let shape =
-        record::metadata(shape, rect(0.0, 0.0, WIDTH, HEIGHT), [&record.about, &record.says], !record.is_committed);
+    let shape = Record::grey(Face::Metadata { about: &record.about, says: &record.says })
+        .striped(!record.is_committed)
+        .draw(shape, rect(0.0, 0.0, WIDTH, HEIGHT));
     shape.text(label(WIDTH / 2.0, -5.0, record.offset.to_string(), "ruler-number").centred())
 }
 

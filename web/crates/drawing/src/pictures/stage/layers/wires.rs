@@ -7,7 +7,7 @@ use kafka_lab_play::actions::Target;
 use kafka_lab_sim::command::Link;
 
 use super::{isr, verdicts};
-use crate::kit::wire::{self, Route};
+use crate::kit::wire::{self, Fault, Route};
 use crate::kit::{button, fault};
 use crate::paint::path::Path;
 use crate::paint::shape::{Bounds, Point, Shape, grow, label, point, rect};
@@ -57,7 +57,7 @@ pub(crate) fn is_between_brokers(link: Link) -> bool {
 }
 
 fn is_whole(wire: &Wire) -> bool {
-    fault::class(wire).is_none()
+    Fault::of(wire).is_none()
 }
 
 fn has_end(wire: &Wire, is: impl Fn(Endpoint) -> bool) -> bool {
@@ -76,15 +76,9 @@ fn name(wire: &Wire) -> String {
 }
 
 fn class_of(wire: &Wire, frame: &Frame) -> &'static str {
-    match () {
-        () if let Some(class) = fault::class(wire) => class,
-        () if has_end(wire, |end| frame.unhealthy.iter().any(|(node, _)| *node == end)) => fault::STALLED,
-        () if is_passed_over(wire, frame) => "wire unused",
-        () if has_end(wire, |end| matches!(end, Endpoint::Producer(_))) => "wire cv-producer",
-        () if has_end(wire, |end| matches!(end, Endpoint::Consumer(_))) => "wire cv-consumer",
-        () if is_between_brokers(wire.link) => "wire cv-leading",
-        () => "wire control",
-    }
+    let is_stalled = has_end(wire, |end| frame.unhealthy.iter().any(|(node, _)| *node == end));
+    let fault = Fault::of(wire).or(is_stalled.then_some(Fault::Stalled));
+    wire::Wire { link: wire.link, fault, is_in_use: !is_passed_over(wire, frame) }.class()
 }
 
 pub(super) fn lines_and_ports(frame: &Frame, layout: &Layout) -> (Vec<Shape>, Vec<Shape>) {
@@ -132,7 +126,7 @@ pub fn layer(frame: &Frame, layout: &Layout) -> Vec<Shape> {
         });
         let line = lines.find(|line| is_free(text::bounds(line).moved(at), wire, &taken));
         taken.extend(line.iter().map(|line| text::bounds(line).moved(at)).chain([around(at, 24.0, 24.0)]));
-        let sign = fault::class(wire).filter(|_| layout.flow.is_none() || fault::is_cut(wire));
+        let sign = Fault::of(wire).filter(|_| layout.flow.is_none() || fault::is_cut(wire));
         shapes.push(line.into_iter().fold(mark(wire, route, at, sign, class_of(wire, frame)), Shape::text));
     }
     // A working wire has a slot for a story that cuts it. That would push a message off the wire, so it waits for them.
@@ -187,11 +181,11 @@ fn badges(frame: &Frame, layout: &Layout, drawn: &[(Wire, Route)]) -> Vec<Shape>
     shapes
 }
 
-fn mark(wire: &Wire, route: &Route, at: Point, sign: Option<&'static str>, class: &'static str) -> Shape {
+fn mark(wire: &Wire, route: &Route, at: Point, sign: Option<Fault>, class: &'static str) -> Shape {
     let disc = |size| around(Point::default(), size, size);
     let key = format!("wire/{}", name(wire));
     let mut shape = match sign {
-        Some(class) => fault::sign(key, at, class).fixed(),
+        Some(fault) => fault::sign(key, at, fault).fixed(),
         None => Shape::new(key, at, class).fixed().rect(disc(12.0), 6.0, "wire-port wire-grip"),
     };
     // A bar stands where nothing arrives.

@@ -237,8 +237,9 @@ impl Layout {
             let bounds =
                 Bounds { x: (self.width_px - block.width) / 2.0, width: block.width, ..self.take(block.height) };
             self.contents.add(block, bounds.x, bounds.y);
+            // A toy's box has a margin of its own.
+            self.height_px += if host == Host::Bottom && self.flow.is_some() { 0.0 } else { self.metrics.gap };
             self.strips.push((host, bounds));
-            self.height_px += self.metrics.gap;
         }
     }
 

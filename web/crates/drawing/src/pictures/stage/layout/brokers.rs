@@ -117,6 +117,8 @@ impl Layout {
             y = self.stack_log(frame, tape, top + y, member.relevance) - top;
             let below = self.under_log(frame, member, tape, take(&mut own), inner);
             let below_px = if below.height > 0.0 { below.height + self.metrics.pick(7.0, 4.0) } else { 0.0 };
+            // In a compact toy, a control follows the log's track at once.
+            y -= if below_px > 0.0 && member.controls_width() > 0.0 { self.metrics.pick(0.0, 2.0) } else { 0.0 };
             content.add(below, side + self.metrics.body_inset - 2.0, y);
             y = self.close_log(tape, top + row_top, (y + below_px).max(side_bottom + 6.0) - row_top) - top;
         }

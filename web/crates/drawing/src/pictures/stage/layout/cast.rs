@@ -2,13 +2,13 @@
 
 use kafka_lab_analysis::words::{Noun, Sentence};
 use kafka_lab_model::ids::Endpoint;
-use kafka_lab_picture::cluster::Health;
+use kafka_lab_picture::cluster::{Entity, Health};
 use kafka_lab_picture::frame::picture::{Host, Instrument, Parcel, Row, Tone};
 use kafka_lab_picture::frame::{Actor, Frame, Membership, ReplicaRole, TableView, Tape, TapeId, Term, standing_lines};
 
 use super::{Answer, Detail, Relevance, View};
 use crate::kit::button;
-use crate::kit::machine::{self, Density, Icon};
+use crate::kit::machine::{self, Density, Duty, Icon, Machine};
 use crate::kit::record::tone_class;
 use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, rect};
 use crate::paint::subject::Subject;
@@ -199,14 +199,13 @@ impl<'a> Member<'a> {
         let is_quiet = frame.picture.quiet.contains(&node);
         let is_standby = self.notes.iter().any(|(note, _)| note == "standby");
         self.notes.retain(|(_, class)| !is_quiet || *class == "cv-danger");
-        (self.is_quiet, self.icon) = (is_quiet, Icon::of(node.into(), health));
-        let role = match node {
-            Endpoint::Producer(_) if is_quiet => Some("cv-producer is-quiet"),
-            Endpoint::Consumer(_) if is_quiet => Some("cv-consumer is-quiet"),
-            _ if is_quiet || is_standby => Some("cv-standby"),
-            _ => self.replica().and_then(role_class),
+        let duty = match self.replica() {
+            _ if is_quiet => Duty::Quiet,
+            _ if is_standby => Duty::Standby,
+            replica => replica.and_then(duty_of).unwrap_or(Duty::Usual),
         };
-        self.class = role.filter(|_| health == Health::Up).unwrap_or(machine::class(node.into(), health));
+        (self.is_quiet, (self.class, self.icon)) =
+            (is_quiet, Machine::new(Entity::from(node), health).on_duty(duty).look());
     }
 
     fn move_notes_to_heading(&mut self) {
@@ -371,14 +370,14 @@ fn is_fault(class: &str) -> bool {
     class == "cv-danger" || class == tone_class(Tone::Danger)
 }
 
-fn role_class(tape: &Tape) -> Option<&'static str> {
+fn duty_of(tape: &Tape) -> Option<Duty> {
     let standing = tape.standing.as_ref()?;
     match standing.membership {
-        _ if standing.fenced => Some("cv-fenced"),
-        Membership::NoReplica => Some("cv-standby"),
-        Membership::Outside | Membership::Eligible if tape.terms.contains(Term::InSyncReplicas) => Some("cv-lagging"),
-        _ if tape.role == ReplicaRole::Leader => Some("cv-leading"),
-        _ => Some("cv-following"),
+        _ if standing.fenced => Some(Duty::Fenced),
+        Membership::NoReplica => Some(Duty::Standby),
+        Membership::Outside | Membership::Eligible if tape.terms.contains(Term::InSyncReplicas) => Some(Duty::Lagging),
+        _ if tape.role == ReplicaRole::Leader => Some(Duty::Leading),
+        _ => Some(Duty::Following),
     }
 }
 

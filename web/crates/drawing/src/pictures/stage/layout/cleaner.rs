@@ -6,7 +6,7 @@ use kafka_lab_picture::frame::picture::{Host, Instrument, Row};
 use super::Layout;
 use super::cast::instruments_of;
 use crate::kit::machine::{self, Icon, PADDING};
-use crate::kit::record;
+use crate::kit::record::Record;
 use crate::paint::shape::{Point, Role, Shape, TextStyle, label, rect};
 use crate::paint::text::{elide, width_px};
 use crate::pictures::stage::instruments::{self, Block};
@@ -75,6 +75,6 @@ fn entry(row: &Row, layout: &Layout) -> Block {
     let text = format!("{} → {}", elide(&row.key, TextStyle::Bold, 80.0), row.value);
     let width = ENTRY + 5.0 + width_px(&text, TextStyle::Bold);
     let shape = Shape::new(format!("table-row/cleaner/{}", row.key), Point::default(), "").with_role(Role::TableRow);
-    let shape = record::small_in(&layout.key_colours, shape, rect(0.0, 0.0, ENTRY, ENTRY), Some(&row.key), false);
+    let shape = Record::small(&layout.key_colours, Some(&row.key)).draw(shape, rect(0.0, 0.0, ENTRY, ENTRY));
     Block::of(shape.text(label(ENTRY + 5.0, 14.5, text, "").styled(TextStyle::Bold)), width, ENTRY)
 }

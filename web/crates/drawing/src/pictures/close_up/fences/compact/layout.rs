@@ -5,8 +5,10 @@ use kafka_lab_picture::close_up::{EntryState, Fence, Fences, Progress};
 use kafka_lab_play::toy::Site;
 
 use super::super::super::drawing::Drawing;
+use super::super::super::seats::SEAT_GAP;
 use super::super::super::tight::{GAP, Tightness, share, stretch};
 use super::super::layout::{CELL, INPUT_ROW};
+use super::traffic::VERDICT_HEIGHT;
 use crate::kit::machine::{self, CHIP_HEIGHT};
 use crate::paint::shape::{Bounds, Point, point, rect};
 
@@ -15,6 +17,8 @@ const EDGE: f64 = 5.0;
 const WIDTH_MAX: f64 = 620.0;
 /// From the output's band to its records: the walls' names and numbers.
 const COUNTERS: f64 = 39.0;
+/// The least that there is under the output's records, without a transaction.
+const UNDER_OUTPUT: f64 = 45.0;
 /// The least height of the group coordinator's body.
 const OFFSETS: f64 = 42.0;
 /// What a picture with nothing folded needs beyond its least height, so that it isn't crowded.
@@ -27,6 +31,8 @@ pub(super) struct Layout {
     pub programs: Vec<Bounds>,
     /// A toy's controls for the programs are in a foot that they share.
     pub seats: Bounds,
+    /// Those for their wire are in the gutter, under the room for a verdict.
+    pub link_seats: Bounds,
     /// These three join the picture with the first transaction.
     pub readers: Bounds,
     pub coordinator: Bounds,
@@ -63,12 +69,14 @@ impl Layout {
         // A part that isn't there has no height.
         let when = |is_there: bool, length: (f64, f64)| if is_there { length } else { (0.0, 0.0) };
         let has_group = has_transactions && !is_group_folded;
+        let link_px = drawing.seat_height(Site::Link, width);
         let lengths = [
-            if drawing.is_flowing() { (20.0, 34.0) } else { (7.0, 20.0) },
+            if drawing.is_flowing() { (16.0, 34.0) } else { (7.0, 20.0) },
             (34.0, 42.0),
             (12.0, 34.0),
             (22.0, 30.0),
-            (if has_group { 6.0 } else { 24.0 }, 28.0),
+            // With a toy's control under its wire, the gutter is the longer side.
+            if link_px > 0.0 { (24.0, 24.0) } else { (if has_group { 6.0 } else { 24.0 }, 28.0) },
             // Beside a coordinator, the gutter has room for a verdict anyway.
             if has_group { (6.0, 16.0) } else { (21.0, 21.0) },
             when(has_transactions, (24.0, CHIP_HEIGHT)),
@@ -76,7 +84,10 @@ impl Layout {
             when(has_group, (OFFSETS + 22.0, OFFSETS + 44.0)),
         ];
         let seats = drawing.seat_height(Site::Readers, width);
-        let fixed = seats + 2.0 + 32.0 + COUNTERS + (CELL - 4.0) + 3.0;
+        let under_wire = if link_px > 0.0 { link_px + VERDICT_HEIGHT - UNDER_OUTPUT } else { 0.0 };
+        // Where traffic flows, a lane runs above the input.
+        let above = if drawing.is_flowing() { 8.0 } else { 2.0 };
+        let fixed = seats + under_wire + above + 32.0 + COUNTERS + (CELL - 4.0) + 3.0;
         let mut spare = drawing.room - fixed - lengths.iter().map(|(least, _)| least).sum::<f64>();
         if drawing.tightness == Tightness::Bare {
             spare = spare.max(AIR);
@@ -91,7 +102,7 @@ impl Layout {
         let taller = take(INPUT_ROW - 32.0, !has_transactions || drawing.room > 400.0);
         let [gap, program, channel, band, foot, tie_gap, coordinator, group_gap, group] = stretch(spare, lengths);
         let cell = if larger > 0.0 { CELL } else { CELL - 4.0 };
-        let top = line(2.0, 32.0 + taller);
+        let top = line(above, 32.0 + taller);
         let places = share(line(top.bottom() + gap, program), &vec![0.0; fences.programs.len().max(2)]);
         let gutter = (width * 0.27).clamp(cell + 62.0, 150.0);
         let column = |y, height| rect(top.x + gutter, y, width - gutter, height);
@@ -101,6 +112,8 @@ impl Layout {
             true => column(coordinator.bottom() + group_gap, group + cell - (CELL - 4.0)),
             false => Bounds { x: top.x, width: gutter - GAP, ..coordinator },
         };
+        let link_seats =
+            rect(top.x, output.y + band + COUNTERS + cell + 5.0 + VERDICT_HEIGHT, gutter - 2.0, link_px - SEAT_GAP);
         // The readers take the place of a second program.
         let vacancy = places.get(fences.programs.len()).copied();
         let head = Head::new(fences, drawing, top, has_transactions && vacancy.is_none());
@@ -110,6 +123,7 @@ impl Layout {
             is_input_folded: head.is_input_folded,
             programs: places[..fences.programs.len()].to_vec(),
             seats: line(places[0].bottom(), seats),
+            link_seats,
             readers: vacancy.or(head.readers).unwrap_or_default(),
             are_readers_folded: vacancy.is_none() && head.are_readers_folded,
             coordinator,
@@ -119,7 +133,7 @@ impl Layout {
             band,
             cell,
             trunk_x: top.x + gutter / 2.0,
-            height: group.bottom() + 3.0,
+            height: group.bottom().max(if link_px > 0.0 { link_seats.bottom() } else { 0.0 }) + 3.0,
             has_epoch: fences.gates.iter().any(|it| it.fence == Fence::Epoch),
         }
     }

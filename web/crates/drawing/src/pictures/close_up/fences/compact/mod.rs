@@ -12,7 +12,7 @@ use super::super::drawing::Drawing;
 use super::super::seats::SEAT_GAP;
 use super::super::ways::Client;
 use super::{TIE, TRANSACTION, add_coordinator_band, add_offsets, logs, look};
-use crate::kit::machine::{self, Band, FOLDED, Icon, ROW_PADDING};
+use crate::kit::machine::{self, Band, Duty, FOLDED, Kind, Machine, ROW_PADDING};
 use crate::kit::wire::{self, Route};
 use crate::paint::shape::{Bounds, Point, Role, Shape, TextStyle, grow, label, point, rect};
 use crate::paint::text::{elide, width_px};
@@ -25,7 +25,7 @@ pub(super) fn draw(fences: &Fences, mut drawing: Drawing) -> Drawing {
     let layout = Layout::new(fences, &drawing);
     traffic::add_wires(&mut drawing, fences, &layout);
     add_head(&mut drawing, fences, &layout);
-    let bottom = add_seats(&mut drawing, &layout);
+    add_seats(&mut drawing, &layout);
     for (program, area) in fences.programs.iter().zip(&layout.programs) {
         add_program(&mut drawing, program, *area);
     }
@@ -39,11 +39,11 @@ pub(super) fn draw(fences: &Fences, mut drawing: Drawing) -> Drawing {
     if !fences.transactions.is_empty() && !layout.is_group_folded {
         traffic::add_lane(&mut drawing, fences, &layout, true);
     }
-    Drawing { height: layout.height.max(bottom), focus: Some(layout.output), ..drawing }
+    Drawing { height: layout.height, focus: Some(layout.output), ..drawing }
 }
 
-/// A toy's controls are in the programs' foot, and under the end of their wire. Returns where they end.
-fn add_seats(drawing: &mut Drawing, layout: &Layout) -> f64 {
+/// A toy's controls are in the programs' foot, and under the end of their wire.
+fn add_seats(drawing: &mut Drawing, layout: &Layout) {
     let (foot, entrance) = (layout.seats, layout.entrance(false));
     if foot.height > 0.0 {
         let tray = rect(0.0, -machine::RADIUS, foot.width, foot.height + machine::RADIUS);
@@ -51,12 +51,8 @@ fn add_seats(drawing: &mut Drawing, layout: &Layout) -> f64 {
         drawing.add(shape.rect(tray, machine::RADIUS, "machine-band"));
         drawing.add_seats(Site::Readers, foot.moved(point(0.0, SEAT_GAP / 2.0)), foot);
     }
-    let wire = rect(layout.trunk_x - machine::SPACE, entrance.y, entrance.x - layout.trunk_x, 0.0);
-    let top = entrance.y + layout.cell / 2.0 + traffic::VERDICT_HEIGHT + SEAT_GAP;
-    let area = rect(foot.x, top, entrance.x - foot.x - 2.0, 0.0);
-    let height = drawing.seat_height(Site::Link, area.width);
-    drawing.add_seats(Site::Link, area, wire);
-    if height > 0.0 { top + height } else { 0.0 }
+    let wire = rect(layout.trunk_x, entrance.y, entrance.x - layout.trunk_x, 0.0);
+    drawing.add_seats(Site::Link, layout.link_seats, wire);
 }
 
 /// A line that is no link between two processes.
@@ -133,7 +129,12 @@ fn add_readers(drawing: &mut Drawing, fences: &Fences, layout: &Layout) {
     const COUNT: f64 = 20.0;
     let (area, ledger) = (layout.readers, &fences.output);
     if layout.are_readers_folded {
-        return drawing.add(machine::chip("reader".into(), area, (FOLDED, Icon::Consumer), ["readers", ""]));
+        return drawing.add(machine::chip(
+            "reader".into(),
+            area,
+            Machine::running(Kind::Consumer).on_duty(Duty::Folded).look(),
+            ["readers", ""],
+        ));
     }
     let is_doubled =
         |it: &&Entry| ledger.readable().any(|other| other.state == EntryState::Twice && other.key == it.key);
