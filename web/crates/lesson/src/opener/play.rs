@@ -2,15 +2,17 @@
 
 use std::sync::Arc;
 
-use kafka_lab_play::toy::{ControlState, Game, Toy, ToyFrame};
+use kafka_lab_play::toy::{ControlState, Detail, Game, Toy, ToyFrame};
 use leptos::prelude::*;
 
 use super::Opener;
 use web_platform::animation::use_animation_frames;
 use web_platform::signals::{on_change, set_if_changed};
 
-/// Traffic moves with the clock, and its news is drawn at once. The rest needs no more than this.
-const REDRAW_MS: f64 = 100.0;
+/// Traffic moves with the clock, and its news is drawn at once. The rest needs no more than this, except for
+/// the cleaner, which passes record after record.
+const REDRAW_MS: f64 = 200.0;
+const SWEEP_REDRAW_MS: f64 = 100.0;
 /// A longer gap between two frames is dropped, so that a slow device doesn't fall further and further behind.
 const FRAME_MS_MAX: f64 = 100.0;
 
@@ -35,11 +37,12 @@ impl Play {
         // A paused picture shows one instant.
         on_change(move || opener.is_playing.get(), move |_| play.redraw());
         on_change(move || opener.demonstrations.get(), move |_| play.act(Game::demonstrate));
+        let redraw_ms = if toy.shows(Detail::Sweep) { SWEEP_REDRAW_MS } else { REDRAW_MS };
         let since_redraw_ms = StoredValue::new(0.0);
         use_animation_frames(Signal::derive(move || opener.is_playing.get() && is_on_screen.get()), move |ms| {
             let (before_ms, now_ms) = (since_redraw_ms.get_value(), since_redraw_ms.get_value() + ms.min(FRAME_MS_MAX));
             let has_news = play.game.write_value().advance(now_ms as i64 - before_ms as i64);
-            if has_news || now_ms >= REDRAW_MS {
+            if has_news || now_ms >= redraw_ms {
                 since_redraw_ms.set_value(now_ms.fract());
                 play.redraw();
             } else {
