@@ -18,7 +18,7 @@ const FIGURE_GAP: f64 = 14.0;
 const AXIS: f64 = 32.0;
 const LANE_NAME: f64 = 68.0;
 /// From a narrow world's edge to the end of its producer's chip.
-const WRITER_PX: f64 = 125.0;
+const WRITER_PX: f64 = 121.0;
 const NARROW_PX: f64 = 220.0;
 const PLOT_PX_MIN: f64 = 28.0;
 
