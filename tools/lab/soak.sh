@@ -10,6 +10,7 @@
 #        ./lab soak --features --seeds A..B
 #        ./lab soak --what-ifs [--seeds A..B]
 #        ./lab soak --rounds
+#        ./lab soak --toys [--every N]
 #        ./lab soak --memory
 #
 #   --seeds A..B      plays one run for each seed from A to B-1
@@ -26,6 +27,8 @@
 #   --features        plays runs with share groups, tiered storage and reads from followers instead
 #   --what-ifs        takes every action at every main stop of the lessons instead, or sequences of two to five
 #   --rounds          plays and draws 200 seeds of each round by hand instead, and every answer for 10 of them
+#   --toys            plays pairs and triples of moves in each toy instead, wins from there, and prints what it said
+#   --every N         only plays every Nth of those cases
 #   --memory          plays scripts at the documented limits in 2 GB instead
 #
 # If interrupted, it prints the seed to continue from. If a guarantee is broken although its assumptions held, it prints
@@ -56,6 +59,11 @@ if [[ " $* " =~ \ (--designs|--second-opinion)\  ]]; then
   need_rust
   [[ $mode == --designs ]] || exec cargo test --quiet --locked --workspace --test repository -- --nocapture opinion::
   exec cargo test --quiet --locked --test it -- --nocapture random_designs::the_verdicts
+fi
+if [[ $1 == --toys ]]; then
+  [[ $# == 1 || $* =~ ^--toys\ --every\ [1-9][0-9]*$ ]] || wrong "--toys only takes --every N"
+  need_rust
+  TOY_SOAK=${3:-1} exec cargo test --quiet --locked --workspace --lib -- --nocapture toy_tests::soak
 fi
 if [[ $1 == --what-ifs ]]; then
   [[ $# == 1 || $* =~ ^--what-ifs\ --seeds\ [0-9]+\.\.[0-9]+$ ]] || wrong "--what-ifs only takes --seeds A..B"

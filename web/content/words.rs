@@ -171,7 +171,7 @@ pub mod unfolding {
 
 pub mod wires {
     pub const GOAL: &str = "Untangle the wires";
-    pub const TASK: &str = "Connect nine programs to nine others with fewer than 20 connections.";
+    pub const TASKS: [&str; 2] = ["Connect nine programs to nine others.", "Do that with fewer than 20 connections."];
     pub const WON: &str = "With a log in the middle, each program needs one wire, however many others there are.";
     pub const LABEL: &str = "Programs that need each other's data";
     pub const WRITERS: &str = "Have data";
@@ -186,12 +186,12 @@ pub mod wires {
 pub mod opener {
     pub const LABEL: &str = "Opening experiment";
     pub const PICTURE: &str = "A running cluster";
-    pub const PROGRESS: &str = "Progress";
     pub const FAULTS: &str = "What can be done to it";
     pub const PLAY: &str = "Play";
     pub const PAUSE: &str = "Pause";
     pub const SEND: &str = "Send";
     pub const RESET: &str = "Start over";
+    pub const TRY_AGAIN: &str = "Try again from the start";
     pub const DEMONSTRATE: &str = "Do it for me";
     pub const WON: &str = "You did it.";
     pub const ONWARD: &str = "Find out why";

@@ -1,8 +1,10 @@
 //! Every toy is played: its goal, its dials, its faults and its picture.
 
 mod dials;
+mod goals;
 mod motion;
 mod pictures;
+mod soak;
 
 use std::sync::Arc;
 
@@ -41,6 +43,25 @@ fn play(game: &mut Game, real_ms: i64) {
     }
 }
 
+#[track_caller]
+fn play_until(game: &mut Game, is_there: impl Fn(&Game) -> bool) {
+    let has_arrived = (0..WIN_MS / FRAME_MS).any(|_| {
+        game.advance(FRAME_MS);
+        is_there(game)
+    });
+    assert!(has_arrived, "{:?}, under “{}”", game.goal(), game.frame().caption);
+}
+
+/// A scene's toy after these moves, with so many seconds of [`play`] after each. An empty move only waits.
+fn after(scene: &str, moves: &[(&str, i64)]) -> Game {
+    let mut game = game(scene);
+    for (text, seconds) in moves {
+        assert!(text.is_empty() || game.make(text), "{scene} has no move `{text}`");
+        play(&mut game, seconds * 1_000);
+    }
+    game
+}
+
 /// With each dial at either end.
 fn turned(start: &Game) -> Vec<Game> {
     let dials = start.toy().controls.iter().enumerate().filter(|(_, control)| control.kind.is_dial());
@@ -56,7 +77,7 @@ fn turned(start: &Game) -> Vec<Game> {
 fn is_won_in_time(game: &mut Game) -> bool {
     (0..WIN_MS / FRAME_MS).any(|_| {
         game.advance(FRAME_MS);
-        game.goal().is_won
+        game.goal().is_won()
     })
 }
 
@@ -71,7 +92,7 @@ fn every_lesson_but_the_first_opens_on_a_toy() {
 fn a_demonstration_wins_within_thirty_seconds() {
     let lost = games().filter_map(|(name, mut game)| {
         game.demonstrate();
-        (!is_won_in_time(&mut game)).then(|| format!("{name}: {} {}", game.goal().text, game.frame().caption))
+        (!is_won_in_time(&mut game)).then(|| format!("{name}: {} {}", game.goal().note, game.frame().caption))
     });
     assert_eq!(Vec::from_iter(lost), [""; 0]);
 }
@@ -88,36 +109,6 @@ fn no_goal_is_won_by_waiting_or_by_turning_one_dial_to_its_end() {
 }
 
 #[test]
-fn the_goal_says_why_an_attempt_failed() {
-    for (scene, moves, hint) in [
-        ("01a", &["linger: 4 s", "", "", "", "linger: 5 ms"][..], "too easy"),
-        ("02", &["new"], "Start over"),
-        ("04", &["delay: 2 s", "Crash broker 3"], "Turn the delay back"),
-        ("04", &["delay: 2 s", "Crash broker 2", "Crash broker 3"], "One crash is enough"),
-        ("05", &["freeze"], "Each leader is alone"),
-        ("07", &["protocol: KIP-848"], "Go back to eager"),
-    ] {
-        let mut game = game(scene);
-        for text in moves {
-            game.make(text);
-            play(&mut game, 4_000);
-        }
-        assert!(game.goal().text.contains(hint), "{scene}: {}", game.goal().text);
-    }
-}
-
-#[test]
-fn a_crash_does_not_pass_for_a_hot_key() {
-    let mut game = game("03");
-    game.make("partitions: 4");
-    play(&mut game, 14_000);
-    assert_eq!(game.goal().stage, 1);
-    assert!(game.make("Crash packing 1"));
-    assert!(!is_won_in_time(&mut game));
-    assert!(game.goal().text.contains("Mend it"), "{}", game.goal().text);
-}
-
-#[test]
 fn a_redeployed_group_has_settled() {
     let mut game = game("07");
     game.make("protocol: KIP-848");
@@ -125,7 +116,7 @@ fn a_redeployed_group_has_settled() {
     assert!(frame.caption.contains("restart"), "{}", frame.caption);
     let Content::Rebalance(group) = game.close_up(Kind::Rebalance).content else { panic!("another close-up") };
     assert_eq!(Vec::from_iter(group.members.iter().map(|it| &it.body.status)), ["2 partitions"; 2]);
-    assert_eq!(game.read("stopped"), Some(0));
+    assert_eq!(game.read("unread"), Some(0));
 }
 
 #[test]
@@ -148,7 +139,7 @@ fn a_toy_starts_over_at_its_limit() {
     let mut game = game("why-fast");
     let mut lengths = (0..1_500).map(|_| {
         game.advance(4 * FRAME_MS);
-        game.read("inputs")
+        game.read("log-end 1")
     });
     let mut before = lengths.next().flatten();
     assert!(lengths.any(|now| now < std::mem::replace(&mut before, now)));

@@ -28,7 +28,7 @@ test("the tools, an incident and an opener work in a frame", async (t) => {
     assert.deepEqual(await messages(page, "error"), []);
   }
   await frame.locator(".toy-demo").click();
-  await frame.locator(".toy-task", { hasText: "A crash cost" }).waitFor();
+  await frame.locator(".toy-goal.has-result").waitFor();
   await closeClean(page);
 });
 

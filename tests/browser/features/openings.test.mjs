@@ -13,14 +13,14 @@ const inWords = (page) => page.locator(".toy > .stage > .stage-words").textConte
 const said = (page, hasText) =>
   page.locator(".toy > .stage > .stage-words", { hasText }).waitFor({ state: "attached" });
 const caption = (page, hasText) => page.locator(".toy > .stage > .stage-caption", { hasText }).waitFor();
-const task = (page, hasText) => page.locator(".toy-task", { hasText }).waitFor();
+const note = (page, hasText) => page.locator(".toy-note", { hasText }).waitFor();
 const dial = (page, name) => page.getByRole("slider", { name });
 
 for (const scene of everyNth(8, LESSONS, 1)) {
   test(`"Do it for me" wins the toy of ${scene}, and "Start over" takes that back`, async () => {
     const page = await lab.open(`#/${scene}`, { reducedMotion: true });
     await button(page, "Do it for me").click();
-    await task(page, "You did it");
+    await page.locator(".toy-goal.is-won").waitFor();
     if (scene !== "01") {
       await button(page, "Start over").click();
       await page.locator(".toy-goal:not(.is-won)").waitFor();
@@ -31,15 +31,34 @@ for (const scene of everyNth(8, LESSONS, 1)) {
 
 test("04 is won with its Crash button and the keyboard, and then leads on", async () => {
   const page = await lab.open("#/04", { reducedMotion: true });
+  const onward = page.getByRole("link", { name: "Find out why" });
+  const fill = () => onward.evaluate((link) => getComputedStyle(link).backgroundColor);
+  await button(page, "Crash broker 3").waitFor();
+  const outlined = await fill();
   await button(page, "Crash broker 3").click();
-  await task(page, "A crash cost");
+  await note(page, "Start that broker again");
+  assert.equal(await page.locator(".toy-tasks .is-done").count(), 1);
+  assert.notEqual(await fill(), outlined);
   await button(page, "Start broker 3").click();
-  await caption(page, "once all three brokers have it");
+  await caption(page, "once all three brokers have the order");
   await dial(page, "broker 3's delay").press("End");
-  await task(page, "You did it");
-  await page.getByRole("link", { name: "Find out why" }).click();
+  await page.locator(".toy-goal.is-won").waitFor();
+  await onward.click();
   await page.locator(".beat.open").waitFor();
   assert.equal(await page.locator(".toy, .toy-goal").count(), 0);
+  await closeClean(page);
+});
+
+test("a toy's card starts it over with a fresh stage", async () => {
+  const page = await lab.open("#/02", { reducedMotion: true });
+  await button(page, "Start a new reader").click();
+  await dial(page, "readers' speed").waitFor();
+  // Only a dead end shows this button, and web/src/toy_tests/goals.rs plays to one.
+  await page.locator(".toy-retry").dispatchEvent("click");
+  await dial(page, "readers' speed").waitFor({ state: "hidden" });
+  await page.locator(".toy-goal:not(.has-result)").waitFor();
+  await button(page, "Start a new reader").click();
+  await page.locator(".toy-goal.has-result").waitFor();
   await closeClean(page);
 });
 
@@ -50,7 +69,8 @@ test("under reduced motion a toy waits, and Pause stops it again", async () => {
     await animationFrames(page, 15);
     assert.equal(await inWords(page), before);
   };
-  await dial(page, "customers").waitFor();
+  await button(page, "Switch the cleaner on").waitFor();
+  assert.equal(await dial(page, "customers").count(), 0, "it appears once the log has been cleaned");
   await staysStill();
   await axeFindsNothing(page, "a toy");
   await button(page, "Play").click();
@@ -78,6 +98,7 @@ test("a key that is typed stays text, and partitions can't be taken away", async
   await partitions("2").press("ArrowRight");
   await partitions("3").and(page.locator(":checked")).waitFor();
   assert.ok(await partitions("2").isDisabled());
+  await page.getByLabel("Customer").waitFor();
   await button(page, "Pause").click();
   await page.getByLabel("Customer").fill("<b>Zoë #1 {}");
   await page.keyboard.press("Enter");
@@ -114,8 +135,8 @@ test("on a phone, each toy is one screen with its controls and its goal, and a d
     await partsLoaded(page);
     await layoutSettled(page);
     const hidden = await page.evaluate(() => {
-      const parts = document.querySelectorAll(".toy :is(input, .button), .toy-demo, .toy-task, .continue");
-      return [...parts].filter((part) => {
+      const parts = document.querySelectorAll(".toy :is(input, .button), .toy-demo, .toy-tasks, .toy-note, .continue");
+      return [...parts].filter((part) => !part.closest(".is-to-come")).filter((part) => {
         const { x, y, width, height } = part.getBoundingClientRect();
         return !part.contains(document.elementFromPoint(x + width / 2, y + height / 2));
       }).map((part) => part.outerHTML);

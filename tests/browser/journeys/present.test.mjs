@@ -20,7 +20,7 @@ test("a clicker alone gets from a scene's opener to its end, and saves no progre
   const page = await open("#/05a");
   await present(page);
   await page.keyboard.press("PageDown");
-  await page.locator(".toy-task", { hasText: /The cleaner left|You did it/ }).waitFor();
+  await page.locator(".toy-goal.has-result").waitFor();
   for (let presses = 0; !await page.getByText("That was the last step.").isVisible(); presses += 1) {
     assert.ok(presses < 100, `stuck at ${page.url()}`);
     await page.keyboard.press("PageDown");

@@ -19,10 +19,8 @@ export const halfOfLessons = (half) =>
   LESSONS.filter((scene) => !SMOKE_LESSONS.includes(scene)).filter((_, index) => index % 2 === half);
 
 async function playOpening(page) {
-  const progress = () => document.querySelector(".toy-goal progress").value;
-  const before = await page.evaluate(progress);
   await page.locator(".toy-demo").click();
-  await page.waitForFunction((before) => document.querySelector(".toy-goal progress").value > before, before);
+  await page.locator(".toy-goal.has-result").waitFor();
 }
 
 /** Gives the first answer on offer, whether or not it is correct. */

@@ -12,7 +12,7 @@ const FILES: [(&str, &str); 4] = [
          [picture.send]\nview = 'logs'\nsubject = ['p1']\nshows = ['quiet 1']\n\
          [summary]\nstep = 'send'\ncaption = 'It has [](=log-end.1) records.'\n",
     ),
-    ("toy.toml", "script = 'cluster brokers=2'\n[[stages]]\ntext = 'Crash one.'\nuntil = ['down = 1']\n"),
+    ("toy.toml", "script = 'cluster brokers=2'\n[[tasks]]\ntext = 'Crash one.'\nwhen.run = ['down = 1']\n"),
     (
         "script.lab",
         "version 1\ncluster brokers=1\nproducer p1\nmark send\nsend p1 value=a\nsend p1 value=b\nwait 100\n",
@@ -50,6 +50,7 @@ fn an_error_names_its_file() {
         ("wait 100", "wiat 100", "script.lab: line 7"),
         ("brokers=2", "borkers=2", "toy.toml: script, line 1"),
         ("down = 1", "dead = 1", "toy.toml: can't read `dead = 1`"),
+        ("down = 1", "crashes = 1", "toy.toml: can't read `crashes = 1`"),
         ("lead =", "laed =", "scene.toml: line 2: unknown field"),
         ("The log", "![a](b) The log", "prose.md: line 3: images"),
         ("['p1']", "['nobody']", "scene.toml, [picture.send]: this view has no subject `nobody`"),

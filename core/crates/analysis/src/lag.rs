@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use kafka_lab_sim::features::ShareProgress;
 
 use crate::ids::{ConsumerIndex, GroupId, GroupIndex, Offset, PartitionId, TopicName};
-use crate::queries::readable_replica;
+use crate::queries::{is_down, readable_replica, records_to_read};
 use crate::summary::Summarizer;
 use crate::world::{Consumer, PartitionView, Process, World};
 
@@ -40,6 +40,16 @@ pub fn first_unprocessed(summarizer: &Summarizer, consumer: ConsumerIndex) -> BT
         first.entry(partition).or_insert(offset);
     }
     first
+}
+
+/// The readable records that a running consumer has yet to finish, in all of its partitions.
+pub fn backlog(world: &World, summarizer: &Summarizer, id: ConsumerIndex) -> usize {
+    if is_down(world, id) {
+        return 0;
+    }
+    let reader = Reader { id, unprocessed: first_unprocessed(summarizer, id) };
+    let views = world.assigned_partitions(id).map(|partition| world.partition(partition));
+    views.filter_map(|view| Some(records_to_read(view, reader.progress(view)?))).sum()
 }
 
 /// How far a group has got in a partition.

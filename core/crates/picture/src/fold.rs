@@ -28,8 +28,14 @@ pub struct FoldedRun {
 impl FoldedRun {
     #[must_use]
     pub fn new(run: Arc<Run>) -> Self {
+        FoldedRun::after(Fold::default(), run)
+    }
+
+    /// For a run that continues a live one. `earlier` has folded everything before its first event.
+    #[must_use]
+    pub fn after(earlier: Fold, run: Arc<Run>) -> Self {
         let walk = Walk::along(Arc::clone(&run));
-        FoldedRun { run, walk, moment: 0, fold: Fold::default(), checkpoints: vec![Fold::default()] }
+        FoldedRun { run, walk, moment: 0, fold: earlier.clone(), checkpoints: vec![earlier] }
     }
 
     #[must_use]

@@ -13,7 +13,9 @@ pub mod outcome;
 pub mod served;
 pub mod toy;
 
-use kafka_lab_analysis::{cast, cleanup, explain, metrics, narration, queries, refusal, summary, waits, words};
+use kafka_lab_analysis::{
+    cast, cleanup, explain, goal, lag, metrics, narration, queries, refusal, summary, waits, words,
+};
 #[cfg(feature = "link")]
 use kafka_lab_model::records;
 use kafka_lab_model::{bytes, ids, rules, seam};

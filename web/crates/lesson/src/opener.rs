@@ -25,20 +25,32 @@ pub struct Opener {
     pub is_playing: RwSignal<bool>,
     /// How often a demonstration has been asked for.
     demonstrations: RwSignal<u32>,
+    /// How often the goal's card has been used to start over.
+    restarts: RwSignal<u32>,
+    /// Without one, nothing leads up to a control, so all are shown from the start.
+    has_card: RwSignal<bool>,
 }
 
 impl Opener {
     #[must_use]
     pub fn new(autoplay: bool) -> Opener {
         let is_playing = RwSignal::new(autoplay && (IS_PRERENDER || wants_motion()));
-        Opener { goal: RwSignal::new(None), is_playing, demonstrations: RwSignal::new(0) }
+        let (demonstrations, restarts) = (RwSignal::new(0), RwSignal::new(0));
+        Opener { goal: RwSignal::new(None), is_playing, demonstrations, restarts, has_card: RwSignal::new(false) }
     }
 
     pub fn stage(self, text: &OpenerText) -> AnyView {
         on_cleanup(move || _ = self.goal.try_set(None));
         match text {
             OpenerText::Wires => wires::stage(self),
-            OpenerText::Toy(toy) => toy::stage(self, &Arc::new((**toy).clone())),
+            OpenerText::Toy(toy) => {
+                let toy = Arc::new((**toy).clone());
+                let fresh = move || {
+                    self.restarts.track();
+                    untrack(|| toy::stage(self, &toy))
+                };
+                fresh.into_any()
+            }
         }
     }
 }

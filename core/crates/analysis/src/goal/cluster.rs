@@ -50,8 +50,9 @@ pub(super) fn fewest_copies(sight: &Sight) -> Option<usize> {
         }
         _ => None,
     });
+    let run = sight.run()?;
     told.map(|(moment, partition, base)| {
-        let world = sight.run.world_at(moment);
+        let world = run.world_at(moment);
         let partition = world.partition(partition);
         let batch_at = |broker: BrokerView<'_>| broker.log.batches_from(base).next().cloned();
         let written = partition.leader().and_then(|(leader, _)| batch_at(leader));
@@ -132,7 +133,7 @@ pub(super) fn takes_writes(partition: PartitionView<'_>) -> bool {
 /// The settings of the topic that are not as the cluster was started with, the number of its replicas among them. None
 /// without a controller: then nobody can change them.
 pub(super) fn knobs_turned(sight: &Sight) -> Option<usize> {
-    let partition = sight.partition().id;
+    let (partition, run) = (sight.partition().id, sight.run()?);
     let (started, replication_factor) =
         sight.happened().iter().zip(1..).find_map(|(event, moment)| match &event.kind {
             EventKind::Cluster(ClusterEvent::ClusterStarted(settings)) if settings.partitions > 0 => {
@@ -142,7 +143,7 @@ pub(super) fn knobs_turned(sight: &Sight) -> Option<usize> {
             EventKind::Controller(ControllerEvent::MetadataAppended { .. })
                 if sight.world.infers_topics() && event.partition == Some(partition) =>
             {
-                let world = sight.run.world_at(sight.run.next_boundary(moment));
+                let world = run.world_at(run.next_boundary(moment));
                 let known = world.partition(partition).active_controller()?.known;
                 Some((known.topic, known.partition.replicas.len()))
             }

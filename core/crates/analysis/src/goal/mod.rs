@@ -3,6 +3,7 @@
 //! Prose prints them, questions ask for them, challenges and proofs are judged by them. Nothing else judges: there is
 //! no list of right answers, and any way that leads to the outcome counts.
 
+mod clients;
 mod cluster;
 mod condition;
 mod features;
@@ -10,6 +11,8 @@ mod groups;
 mod partitions;
 mod quantity;
 pub mod reference;
+mod replicas;
+pub mod sends;
 mod tables;
 #[cfg(test)]
 mod tests;
@@ -17,13 +20,15 @@ pub(crate) mod transactions;
 pub mod words;
 pub mod work;
 
+pub use clients::{OfClient, is_flushing};
 pub use condition::{Comparison, Condition, Goal, GoalProblem, Outcome, Target};
 pub use features::OfFeature;
 pub use groups::OfGroup;
 pub use quantity::{Fate, Quantity};
+pub use replicas::OfReplicas;
 
 use crate::event::{Event, EventKind};
-use crate::ids::{PartitionId, TopicName};
+use crate::ids::{PartitionId, Tick, TopicName};
 use crate::summary::Summarizer;
 use crate::timeline::{Moment, Run};
 use crate::world::{PartitionView, World};
@@ -32,12 +37,19 @@ use std::sync::{Arc, OnceLock};
 /// A moment of a run, to be read from.
 #[derive(Clone, Debug)]
 pub struct Sight {
-    run: Arc<Run>,
-    moment: Moment,
+    history: History,
+    now: Tick,
     pub world: World,
     /// The partition after a quantity's `@`.
     scope: Option<PartitionId>,
     summarizer: Arc<OnceLock<Summarizer>>,
+}
+
+#[derive(Clone, Debug)]
+enum History {
+    Whole(Arc<Run>, Moment),
+    /// A live run only keeps its latest events.
+    Latest(Arc<Vec<Arc<Event>>>),
 }
 
 impl Sight {
@@ -45,7 +57,20 @@ impl Sight {
     #[must_use]
     pub fn new(run: &Arc<Run>, moment: Moment) -> Self {
         let moment = moment.min(run.len());
-        Sight { run: Arc::clone(run), moment, world: run.world_at(moment), scope: None, summarizer: Arc::default() }
+        let (history, world) = (History::Whole(Arc::clone(run), moment), run.world_at(moment));
+        Sight { history, now: world.tick, world, scope: None, summarizer: Arc::default() }
+    }
+
+    /// The present of a live run, with its account and its latest events. A quantity only has a value there if it
+    /// [`Quantity::is_live`].
+    #[must_use]
+    pub fn live(world: World, now: Tick, summarizer: Summarizer, latest: Arc<Vec<Arc<Event>>>) -> Self {
+        Sight { history: History::Latest(latest), now, world, scope: None, summarizer: Arc::new(summarizer.into()) }
+    }
+
+    /// `None` for a live run.
+    fn run(&self) -> Option<&Run> {
+        if let History::Whole(run, _) = &self.history { Some(run) } else { None }
     }
 
     /// The partition that quantities are read from.
@@ -79,7 +104,10 @@ impl Sight {
 
     /// The events that have happened.
     fn happened(&self) -> &[Arc<Event>] {
-        self.run.events().get(..self.moment).unwrap_or_default()
+        match &self.history {
+            History::Whole(run, moment) => run.events().get(..*moment).unwrap_or_default(),
+            History::Latest(events) => events,
+        }
     }
 
     /// How many of the events so far match.
@@ -90,5 +118,26 @@ impl Sight {
     /// The account that the summary and the cluster view's counters read too.
     fn summarizer(&self) -> &Summarizer {
         self.summarizer.get_or_init(|| Summarizer::with_history(self.happened()))
+    }
+}
+
+impl Quantity {
+    /// Whether a live run has it: it needs no more than the world, the account and the latest events.
+    #[must_use]
+    pub fn is_live(&self) -> bool {
+        use OfFeature::{BelievedLeaders, CrossZoneReads, Done, DroppedLate, LocalStart};
+        use Quantity::{Acknowledged, Committed, Down, End, Failed, HighWatermark, InHand, IsInSync, Isr, Lag, Leader};
+        use Quantity::{LogEnd, LogStart, Lost, Partitions, Position, Read, Records, Rows, TakesWrites, Vanished};
+        match self.unscoped() {
+            LogStart(_) | HighWatermark(_) | LogEnd(_) | Records(_) | End(_) | Partitions => true,
+            Quantity::Readable | Position(_) | Committed(_) | Read(_) | InHand(_) | Lag(_) | Rows(_) => true,
+            Acknowledged | Lost | Failed | Vanished | IsInSync(_) | Isr | Leader | Down | TakesWrites => true,
+            Quantity::OfClient(_) | Quantity::OfReplicas(_) => true,
+            Quantity::OfFeature(BelievedLeaders | CrossZoneReads | Done(_) | DroppedLate | LocalStart(_)) => true,
+            Quantity::OfGroup(of) => {
+                matches!(of, OfGroup::Reader(_) | OfGroup::Owned(_) | OfGroup::Unread | OfGroup::Duplicated)
+            }
+            _ => false,
+        }
     }
 }

@@ -1,6 +1,7 @@
 //! Something in a run that has a number.
 
-use super::{OfFeature, OfGroup, Sight, cluster, partitions, reference, tables, transactions, words, work};
+use super::{OfClient, OfFeature, OfGroup, OfReplicas, Sight};
+use super::{cluster, partitions, reference, tables, transactions, words, work};
 use crate::command::Acks;
 use crate::event::Subject;
 use crate::ids::{BrokerId, BrokerSet, ConsumerIndex, LeaderEpoch, Names, Offset, PartitionId, ProducerIndex};
@@ -135,6 +136,8 @@ pub enum Quantity {
     /// How many running producers have traffic.
     Senders,
     OfFeature(OfFeature),
+    OfClient(OfClient),
+    OfReplicas(OfReplicas),
 }
 
 impl From<OfFeature> for Quantity {
@@ -172,6 +175,9 @@ impl Quantity {
     #[must_use]
     #[expect(clippy::too_many_lines, reason = "a table with one row per quantity")]
     pub fn read(&self, sight: &Sight) -> Option<i64> {
+        if sight.run().is_none() && !self.is_live() {
+            return None;
+        }
         let (world, view) = (&sight.world, sight.partition());
         let broker = |id: &BrokerId| view.broker(*id);
         let reader = |id: &ConsumerIndex| world.consumers.get(id);
@@ -241,6 +247,8 @@ impl Quantity {
             Quantity::Undecided => partitions::sum(world, transactions::undecided),
             Quantity::OfGroup(of) => of.read(sight),
             Quantity::OfFeature(of) => of.read(sight),
+            Quantity::OfClient(of) => of.read(sight),
+            Quantity::OfReplicas(of) => of.read(sight),
             Quantity::In(partition, quantity) => quantity.read_in(*partition, sight),
         }
     }
@@ -392,6 +400,8 @@ impl fmt::Display for Quantity {
             Quantity::Homes(key) => write!(f, "homes {key}"),
             Quantity::OfGroup(of) => of.fmt(f),
             Quantity::OfFeature(of) => of.fmt(f),
+            Quantity::OfClient(of) => of.fmt(f),
+            Quantity::OfReplicas(of) => of.fmt(f),
             Quantity::In(partition, quantity) => write!(f, "{quantity}@{partition}"),
             alone => f.write_str(reference::name_of(alone)),
         }

@@ -2,9 +2,11 @@
 //!
 //! After changing it, regenerate `docs/scripts.md`: `UPDATE_EXPECT=1 cargo test --test it manual::`.
 
-use super::{OfFeature, OfGroup, Quantity};
+use super::{OfClient, OfFeature, OfGroup, OfReplicas, Quantity};
 use crate::command::read_partition;
-use crate::ids::{BrokerId, ConsumerIndex, GroupIndex, LeaderEpoch, Names, Offset, PartitionId, ProducerIndex};
+use crate::ids::{
+    BrokerId, ConsumerIndex, Endpoint, GroupIndex, LeaderEpoch, Names, Offset, PartitionId, ProducerIndex,
+};
 
 #[derive(Clone, Copy, Debug)]
 pub struct QuantityDoc {
@@ -153,6 +155,15 @@ quantities! {
             "Records on the broker's disk.";
         "copied", Broker(OfFeature::Copied),
             "Records that the broker has fetched as a follower.";
+        "rebuilt-at", Broker(OfReplicas::RebuiltAt),
+            "Where the broker last began to copy, because the earlier records were only in the remote store.";
+        "flushed", None(|| OfReplicas::Flushed), "The offset up to which the leader's log is on its disk.";
+        "unaware", None(|| OfReplicas::Unaware),
+            "Running followers whose high watermark hasn't passed the last acknowledged record.";
+        "deleted-copies", None(|| OfReplicas::DeletedCopies),
+            "Running followers that have truncated an acknowledged record, and haven't fetched it again.";
+        "compacts", None(|| OfReplicas::Compacts), "1 if `cleanup.policy` includes `compact`, otherwise 0.";
+        "cleaned-to", None(|| OfReplicas::CleanedTo), "Records in the leader's log just after its last cleaning.";
         "remote-records", None(|| OfFeature::RemoteRecords),
             "The log's records that are in the remote store.";
         "remote-segments", None(|| OfFeature::RemoteSegments),
@@ -171,6 +182,7 @@ quantities! {
         "metadata-lost", None(|| OfFeature::MetadataLost), "Those that the active controller lacks.";
         "believed-leaders", None(|| OfFeature::BelievedLeaders), "Brokers that think they lead the partition.";
         "down", None(|| Quantity::Down), "Brokers that are down or frozen.";
+        "frozen", None(|| OfClient::Frozen), "Brokers and consumers that are frozen.";
         "crashes", None(|| Quantity::Crashes), "Broker crashes and clean stops so far.";
         "killed", None(|| Quantity::Killed), "Broker crashes so far.";
         "knobs-turned", None(|| Quantity::KnobsTurned),
@@ -214,6 +226,17 @@ quantities! {
         "vanished", None(|| Quantity::Vanished),
             "Records that no longer exist anywhere, although their send didn't fail.";
         "senders", None(|| Quantity::Senders), "Running producers that have `traffic`.";
+        "stored-twice", None(|| OfClient::StoredTwice), "Records that are in a log more than once.";
+        "doubled", None(|| OfClient::Doubled),
+            "Records that stem from the same original record as an earlier one in their partition.";
+        "running", Producer(|id| OfClient::Running(Endpoint::Producer(id))), "1 if it is running, otherwise 0.";
+        "unsent", Producer(OfClient::Unsent), "Records in its buffer that it hasn't sent yet.";
+        "pending", Producer(OfClient::Pending), "Its records that are unsent or unanswered.";
+        "flushing", Producer(OfClient::Flushing), "1 while a record from before its last `flush` is pending.";
+        "last-batch", Producer(OfClient::LastBatch), "Records in its batch that a leader appended last.";
+        "wait-ms", Producer(OfClient::WaitMs),
+            "How long its oldest pending record has waited, or its last acknowledged one did, whichever is longer.";
+        "longest-wait-ms", Producer(OfClient::LongestWaitMs), "The longest wait among its last 20 records.";
         "fate", Producer(Quantity::Fate), "The state of its last record: 0 pending, 1 acknowledged, 2 failed.";
         "waiting", Producer(Quantity::Waiting), "Its unanswered produce requests, to all brokers.";
         "requests", Producer(Quantity::Requests), "Produce requests that it has sent.";
@@ -239,6 +262,17 @@ quantities! {
         "in-hand", Consumer(Quantity::InHand), "Records that it has polled but not finished processing.";
         "repeated", Consumer(Quantity::Repeated), "Records that it has processed more than once.";
         "skipped", Consumer(Quantity::Skipped), "Records that it has moved past without processing them.";
+        "skipped", None(|| OfClient::Skipped),
+            "Records that any group has moved past, or lost to deletion, without processing them.";
+        "unseen", Consumer(OfClient::Unseen),
+            "Offsets before its group's first position, plus the records that the group has skipped.";
+        "running", Consumer(|id| OfClient::Running(Endpoint::Consumer(id))), "1 if it is running, otherwise 0.";
+        "longest-backlog", None(|| OfClient::LongestBacklog),
+            "The most readable records that one running consumer has yet to finish.";
+        "backlog-growth", None(|| OfClient::BacklogGrowth),
+            "The most that a partition's unread records have grown in the last 6 seconds.";
+        "busy-ms", None(|| OfClient::BusyMs), "The longest time that a running consumer still needs for its last poll.";
+        "remote-readers", None(|| OfClient::RemoteReaders), "Consumers that fetch from a broker in another zone.";
         "remote-reads", Consumer(OfFeature::RemoteReads),
             "Records that brokers have read from the remote store for it.";
         "fetch-ms", Consumer(OfFeature::FetchMs),
@@ -272,6 +306,11 @@ quantities! {
         "commit", Consumer(|id| Quantity::OfGroup(OfGroup::Commit(id))),
             "The result of its last completed commit: 1 accepted, 2 refused.";
         "starts", Consumer(|id| Quantity::OfGroup(OfGroup::Starts(id))), "How often the member has started.";
+        "members", None(|| OfClient::Members), "Running consumers that are in a group.";
+        "late-joiners", None(|| OfClient::LateJoiners),
+            "Running members that started during a poll that another member is still working on.";
+        "gave-up", None(|| OfClient::GaveUp),
+            "Running members that have had a partition since they started, and have none now.";
         "unread", None(|| Quantity::OfGroup(OfGroup::Unread)), "Partitions without a reader, counted for each group.";
         "stopped", None(|| Quantity::OfGroup(OfGroup::Stopped)),
             "Partitions that have been without a reader at some point since a member last joined or left.";
@@ -296,6 +335,7 @@ quantities! {
             "Offsets before a group's committed offset that no consumer has processed.";
         "done", Group(OfFeature::Done),
             "Records that a consumer group has processed, or that a share group has accepted.";
+        "unfinished", Group(OfClient::Unfinished), "`acknowledged` minus `done`.";
         "locked", Group(OfFeature::Locked),
             "Records that a share group's members have locked now.";
         "archived", Group(OfFeature::Archived),

@@ -1,6 +1,6 @@
 //! Numbers of a run and conditions over them, in words.
 
-use super::{Comparison, Condition, Fate, Outcome, Quantity, Target};
+use super::{Comparison, Condition, Fate, OfClient, Outcome, Quantity, Target};
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, ProducerIndex};
 use crate::narration::names::{broker, endpoint, high_watermark, subject};
 use crate::narration::time::duration;
@@ -14,6 +14,8 @@ pub fn quantity(quantity: &Quantity) -> Sentence {
     let of = |id: &ConsumerIndex, what: &str| Sentence::new().span(reader(*id)).say(what);
     match quantity {
         Quantity::OfFeature(of) => of.words(),
+        Quantity::OfClient(of) => of.words(),
+        Quantity::OfReplicas(of) => of.words(),
         Quantity::LogStart(id) => at(id, "'s log start"),
         Quantity::HighWatermark(id) => at(id, "'s ").span(high_watermark()),
         Quantity::LogEnd(id) => at(id, "'s log end offset"),
@@ -143,7 +145,7 @@ pub fn value(quantity: &Quantity, value: i64) -> String {
         let named = Fate::ALL.into_iter().find(|fate| fate.number() == value);
         return named.map_or("", fate).to_owned();
     }
-    if *quantity == Quantity::MarkStood {
+    if matches!(quantity, Quantity::MarkStood | Quantity::OfClient(OfClient::WaitMs(_) | OfClient::LongestWaitMs(_))) {
         return duration(value);
     }
     if let Quantity::OfGroup(of) = quantity

@@ -66,7 +66,9 @@ pub use spells::NoFailover;
 use crate::cleanup::Removals;
 use crate::command::Acks;
 use crate::event::{ConsumerEvent, Event, EventKind, LogEvent};
-use crate::ids::{BrokerId, ConsumerIndex, GroupId, GroupIndex, Offset, PartitionId, RecordId, Tick, TopicName};
+use crate::ids::{
+    BrokerId, ConsumerIndex, GroupId, GroupIndex, Offset, PartitionId, ProducerIndex, RecordId, Tick, TopicName,
+};
 use crate::timeline::{Moment, Run};
 use crate::world::{PartitionView, World};
 pub(crate) use finding::Findings;
@@ -276,6 +278,23 @@ impl Summarizer {
     pub fn committed_offset(&self, consumer: ConsumerIndex, partition: PartitionId) -> Option<Offset> {
         let group = self.consumers.groups.get(&self.consumers.applications.get(&consumer)?.group())?;
         Some(group.progress.get(&partition)?.commit?.0)
+    }
+
+    /// How many of a producer's records are still pending.
+    pub(crate) fn pending_of(&self, producer: ProducerIndex) -> usize {
+        self.producers.counts.get(&producer).map_or(0, |counts| counts.pending)
+    }
+
+    /// How many records are in a log more than once.
+    pub(crate) fn stored_twice(&self) -> usize {
+        self.producers.duplicated
+    }
+
+    /// The offsets before a consumer's group began to read, and the records that it has skipped since.
+    pub(crate) fn unseen_by(&self, consumer: ConsumerIndex) -> Option<i64> {
+        let group = self.consumers.groups.get(&self.consumers.applications.get(&consumer)?.group())?;
+        let before: i64 = group.progress.values().filter_map(|it| Some(it.first_position()?.0)).sum();
+        Some(before + group.skipped() as i64)
     }
 
     /// Whether a broker is running, and has asked to stop.

@@ -211,6 +211,11 @@ impl Progress {
         }
     }
 
+    /// `None` until it is known.
+    pub(super) fn first_position(&self) -> Option<Offset> {
+        Some(self.first_position).filter(|offset| *offset < OFFSET_MAX)
+    }
+
     fn should_read(&self, id: &EntryId, entry: &Entry) -> bool {
         entry.written > self.subscribed || id.0 >= self.first_position
     }

@@ -115,6 +115,10 @@ impl LiveCluster {
         &self.state.fold.summarizer
     }
 
+    pub(crate) fn fold(&self) -> &Fold {
+        &self.state.fold
+    }
+
     #[must_use]
     pub fn frame(&self) -> ClusterFrame {
         self.state.fold.frame(self.world(), self.now())

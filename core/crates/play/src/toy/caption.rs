@@ -1,45 +1,84 @@
-//! The sentence under a toy's picture.
+//! The sentence under a toy's picture: a written one, or else what an experiment would say.
 
-use super::expression::fill;
-use super::faults;
 use super::game::Game;
 use super::simulation::Simulation;
+use crate::goal::sends;
 use crate::narration::sentence_case;
-use crate::narration::waits::{Wording, wait_clause};
-use crate::waits::waiting_for;
+use crate::outcome::{Change, Effect, Outcome};
+
+/// A caption takes further sentences while it stays this short.
+const CAPTION_CHARS: usize = 120;
+/// A typed key is told of until so many other orders have followed it.
+const TYPED_ORDERS: usize = 8;
 
 impl Game {
-    /// A written caption only stands while it accounts for every fault.
     pub(super) fn caption(&self) -> String {
-        let (world, scope) = (&self.worlds[0], |name: &str| self.value(name));
-        if let Some(index) = self.holding() {
-            return fill(&self.toy.holds[index].text, &scope);
-        }
-        if self.redeployed_ms > 0 {
-            return "That setting needs a restart, so this is a fresh run.".to_owned();
-        }
-        if world.is_restarting() {
-            return self.cast.caption(format!("{} restarts with its new setting.", world.writer));
-        }
-        let faults = faults::present(world.world());
-        let last_order = world.tally.orders.iter().rev().take(8).filter_map(|it| it.key.as_ref());
-        let typed = world.tally.typed.as_ref().filter(|(key, _)| last_order.clone().any(|it| it == key));
-        if let Some((key, Some(partition))) = typed.filter(|_| faults.is_empty() && world.partitions().count() > 1) {
-            return format!("The key “{key}” goes to partition {}.", partition.index);
-        }
-        let written = self.toy.captions.iter().find(|it| it.faults >= faults.len() && self.all_hold(&it.when));
-        written.map_or_else(|| self.fault_caption(world, &faults), |it| fill(&it.text, &scope))
+        self.written_caption().unwrap_or_else(|| self.outcome_caption.get_or_init(|| self.tell_outcome()).clone())
     }
 
-    fn fault_caption(&self, world: &Simulation, faults: &[String]) -> String {
-        let mut text = sentence_case(faults.iter().take(2).cloned().collect::<Vec<_>>().join(", and "));
-        if faults.len() > 2 {
-            text += &format!(", with {} more", crate::narration::count(faults.len() - 2, "fault"));
+    /// `None` while the experiments' caption speaks.
+    #[must_use]
+    pub fn written_caption(&self) -> Option<String> {
+        let world = &self.worlds[0];
+        if let Some(index) = self.holding() {
+            return Some(self.fill_text(&self.toy.holds[index].text));
         }
-        let usual_ms = 4 * world.latency_ms();
-        let is_stuck = world.tally.pending().next().is_some_and(|it| it.wait_ms(world.now()) > usual_ms + 1_000);
-        let wait = world.partitions().find_map(|view| waiting_for(view, world.writer.into()).into_iter().next());
-        let why = wait.filter(|_| is_stuck).map(|it| format!(" Orders wait: {}.", wait_clause(&it, Wording::Plain)));
-        if text.is_empty() { String::new() } else { self.cast.caption(format!("{text}.{}", why.unwrap_or_default())) }
+        if self.redeployed_ms > 0 {
+            return Some("That setting needs a restart, so this is a fresh run.".to_owned());
+        }
+        if world.is_restarting() {
+            return Some(sentence_case(format!("{} restarts with its new setting.", self.name(world.writer.into()))));
+        }
+        let judge = self.judge();
+        let written = || self.toy.captions.iter().find(|caption| judge.applies(caption));
+        self.typed_key_caption().or_else(|| written().map(|caption| self.fill_text(&caption.text)))
     }
+
+    fn typed_key_caption(&self) -> Option<String> {
+        let (world, key) = (&self.worlds[0], self.typed_key.as_deref()?);
+        if !self.has_only_faults(&[]) || world.partitions().count() < 2 {
+            return None;
+        }
+        let mut latest = sends::records(world.window.all(), world.writer).take(TYPED_ORDERS);
+        let partition = latest.find(|order| order.key == Some(key))?.partition?;
+        Some(format!("The key “{key}” goes to partition {}.", partition.index))
+    }
+
+    /// Of the first world, which it names if another would be told differently.
+    fn tell_outcome(&self) -> String {
+        let captions: Vec<_> = self.worlds.iter().map(|world| self.outcome_in(world)).collect();
+        if captions.iter().all(|caption| *caption == captions[0]) {
+            return captions[0].clone();
+        }
+        format!("{}: {}", self.world_name(0), captions[0])
+    }
+
+    fn outcome_in(&self, world: &Simulation) -> String {
+        let mut folded = world.stretch.folded(&world.cluster);
+        let mut outcome = Outcome::since(&mut folded, 0);
+        outcome.changes.retain(|change| !is_steady_traffic(change));
+        let clauses: Vec<_> = world.faults.present.iter().map(|fault| self.fault_clause(fault)).collect();
+        let faults: Vec<_> = clauses.into_iter().map(|clause| sentence_case(clause) + ".").collect();
+        let caption = outcome.report(folded.run(), self.toy.terms(), &faults.join(" ")).caption;
+        leading_sentences(&self.programs(world).caption(caption))
+    }
+}
+
+fn is_steady_traffic(change: &Change) -> bool {
+    matches!(
+        change,
+        Change::Effect(Effect::Stored { .. } | Effect::Read { .. } | Effect::Behind { .. })
+            | Change::Waiting { wait: None, .. }
+    )
+}
+
+fn leading_sentences(caption: &str) -> String {
+    let mut kept = String::new();
+    for sentence in caption.split_inclusive(". ") {
+        if !kept.is_empty() && kept.len() + sentence.len() > CAPTION_CHARS {
+            break;
+        }
+        kept.push_str(sentence);
+    }
+    kept.trim_end().to_owned()
 }

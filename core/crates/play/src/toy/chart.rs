@@ -1,10 +1,13 @@
 //! A toy's readout over time.
 
 use super::ChartKind;
-use super::game::{Game, Made};
+use super::game::Game;
+use super::moves::Made;
 use super::simulation::{SAMPLE_MS, Simulation};
 use super::window::WINDOW_MS;
-use crate::ids::{BrokerId, Endpoint, RecordId, Tick};
+use crate::goal::{Fate, sends};
+use crate::ids::{BrokerId, Endpoint, Tick};
+use crate::lag::backlog;
 use crate::narration::duration;
 use std::ops::Range;
 
@@ -94,34 +97,32 @@ impl Game {
         marks
     }
 
-    /// For bars that are named after orders.
-    fn marks_among(&self, world: &Simulation, bars: &[Bar]) -> Vec<MoveMark> {
-        let placed_at = |bar: &Bar| world.tally.orders.iter().rfind(|it| it.id.count == bar.id).map(|it| it.placed_at);
-        let times = Vec::from_iter(bars.iter().map(placed_at));
-        self.marks(|at| Some(times.partition_point(|time| *time <= Some(at)) as i64).filter(|index| *index > 0))
+    /// `times` are those of the bars' first orders.
+    fn marks_among(&self, times: &[Tick]) -> Vec<MoveMark> {
+        self.marks(|at| Some(times.partition_point(|time| *time <= at) as i64).filter(|index| *index > 0))
     }
 
     fn waits(&self, world: &Simulation) -> Chart {
-        let orders = world.tally.orders.iter().skip(world.tally.orders.len().saturating_sub(BARS));
-        let bars = Vec::from_iter(orders.map(|order| Bar {
+        let mut orders: Vec<_> = sends::records(world.window.all(), world.writer).take(BARS).collect();
+        orders.reverse();
+        let bars = Vec::from_iter(orders.iter().map(|order| Bar {
             id: order.id.count,
-            key: order.key.clone(),
+            key: order.key.map(str::to_owned),
             value: order.wait_ms(world.now()),
-            is_open: order.settled_at.is_none(),
-            has_failed: order.has_failed,
+            is_open: order.fate == Fate::Waits,
+            has_failed: order.fate == Fate::Failed,
             label: String::new(),
         }));
-        let stage = self.toy.stages.get(self.progress.stage).or(self.toy.stages.last());
-        let before = stage.and_then(|it| self.progress.read(it, "before")).filter(|it| it.number > 0);
-        let line = before.filter(|_| self.progress.stage == 1).map(|it| (it.number, it.text));
-        let top = top(bars.iter().map(|it| it.value).chain(line.as_ref().map(|it| it.0)), 1_000);
-        Chart::Bars { moves: self.marks_among(world, &bars), bars, slots: BARS, top: (top, duration(top)), line }
+        let target_ms = self.toy.readout.target_ms.map(i64::from);
+        let top = top(bars.iter().map(|it| it.value).chain(target_ms), 1_000);
+        let times: Vec<_> = orders.iter().map(|order| order.sent_at).collect();
+        let line = target_ms.map(|ms| (ms, duration(ms)));
+        Chart::Bars { moves: self.marks_among(&times), bars, slots: BARS, top: (top, duration(top)), line }
     }
 
     fn backlogs(&self, world: &Simulation) -> Chart {
         let bar = |(id, consumer): (u32, &crate::ids::ConsumerIndex)| {
-            let own = world.partitions().filter(|view| world.reader_of(*view) == Some(*consumer));
-            let value = own.map(|view| world.backlog(view)).sum();
+            let value = backlog(world.world(), world.cluster.summarizer(), *consumer) as i64;
             Bar { id, key: None, value, is_open: false, has_failed: false, label: self.name((*consumer).into()) }
         };
         let bars = Vec::from_iter((0..).zip(world.world().consumers.keys()).map(bar));
@@ -152,20 +153,24 @@ impl Game {
     }
 
     fn batches(&self, world: &Simulation) -> Chart {
-        let unsent = world.unsent();
-        let open = unsent.first().map(|first| (*first, unsent.len()));
-        let bar = |(first, size): (RecordId, usize)| Bar {
-            id: first.count,
-            key: world.tally.orders.iter().find(|order| order.id == first).and_then(|order| order.key.clone()),
-            value: size as i64,
-            is_open: open.is_some_and(|(id, _)| id == first),
-            has_failed: false,
-            label: String::new(),
-        };
-        let sent = world.tally.batches.iter().skip(world.tally.batches.len().saturating_sub(BARS - 1));
-        let bars = Vec::from_iter(sent.copied().chain(open).map(bar));
+        let (events, unsent) = (world.window.all(), world.unsent());
+        let batches: Vec<_> = sends::batches(events, world.writer).take(BARS - 1).chain([&unsent[..]]).collect();
+        let (mut bars, mut times) = (Vec::new(), Vec::new());
+        for order in sends::records(events, world.writer) {
+            let Some(batch) = batches.iter().find(|batch| batch.first() == Some(&order.id)) else { continue };
+            times.insert(0, order.sent_at);
+            let bar = Bar {
+                id: order.id.count,
+                key: order.key.map(str::to_owned),
+                value: batch.len() as i64,
+                is_open: unsent.contains(&order.id),
+                has_failed: false,
+                label: String::new(),
+            };
+            bars.insert(0, bar);
+        }
         let top = top(bars.iter().map(|it| it.value), 5);
-        let moves = self.marks_among(world, &bars);
+        let moves = self.marks_among(&times);
         Chart::Bars { bars, slots: BARS, top: (top, top.to_string()), line: None, moves }
     }
 }

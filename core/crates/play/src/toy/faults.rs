@@ -1,9 +1,15 @@
 //! What can be done to each machine and wire of a toy.
 
+use super::game::Game;
+use super::simulation::Simulation;
+use super::trouble::{FaultKind, PresentFault};
+use crate::cast::Cast;
 use crate::command::Link;
+use crate::frame::Term;
 use crate::ids::Endpoint;
 use crate::narration::endpoint_name;
-use crate::queries::Health;
+use crate::queries::{Health, writes_changelog};
+
 use crate::world::World;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -20,31 +26,125 @@ pub struct Fault {
     pub subject: String,
     /// Both together.
     pub label: String,
-    pub(super) script: String,
+    pub(super) change: Change,
 }
 
-/// `setup` is the toy's script, which says how a producer is started. `name` gives an endpoint's display name.
-pub(super) fn offered(world: &World, setup: &str, place: Place, name: &dyn Fn(Endpoint) -> String) -> Vec<Fault> {
-    let subject = match place {
-        Place::Machine(id) => name(face(world, id)),
-        Place::Wire(link) => format!("the link from {} to {}", name(link.from), name(link.to)),
-    };
-    let fault = |(verb, script)| Fault { verb, subject: subject.clone(), label: format!("{verb} {subject}"), script };
-    match place {
-        Place::Machine(id) => [of_process(world, setup, id), of_links(world, id)].into_iter().map(fault).collect(),
-        Place::Wire(link) if world.network.cut.contains_key(&link) => vec![fault(("Restore", line("heal", link)))],
-        Place::Wire(link) => vec![fault(("Cut", line("cut", link)))],
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Change {
+    Script(String),
+    CutOff(Endpoint),
+    Reconnect(Endpoint),
+}
+
+impl Game {
+    /// What can be done there, as the first world has it.
+    #[must_use]
+    pub fn faults(&self, place: Place) -> Vec<Fault> {
+        let (world, cut_off) = (self.worlds[0].world(), &self.worlds[0].faults.cut_off);
+        let fault = |subject: &String, (verb, change)| Fault {
+            verb,
+            subject: subject.clone(),
+            label: format!("{verb} {subject}"),
+            change,
+        };
+        match place {
+            Place::Machine(id) => {
+                let id = process_of(world, id);
+                let of_links = match cut_off.contains(&id) {
+                    true => ("Reconnect", Change::Reconnect(id)),
+                    false => ("Cut off", Change::CutOff(id)),
+                };
+                let (verb, script) = of_process(world, &self.toy.script, id);
+                [(verb, Change::Script(script)), of_links].map(|it| fault(&self.program_name(id), it)).into()
+            }
+            // Such a wire only comes back with the others of its machine.
+            Place::Wire(link) if let Some(id) = cut_off.iter().find(|id| is_link_of(world, **id, link)) => {
+                vec![fault(&self.program_name(*id), ("Reconnect", Change::Reconnect(*id)))]
+            }
+            Place::Wire(link) => {
+                let subject = format!("the link from {} to {}", self.name(link.from), self.name(link.to));
+                let is_cut = world.network.cut.contains_key(&link);
+                let (verb, command) = if is_cut { ("Restore", "heal") } else { ("Cut", "cut") };
+                vec![fault(&subject, (verb, Change::Script(link_line(command, link))))]
+            }
+        }
+    }
+
+    /// Those in the picture. A program that reads and writes is one machine.
+    #[must_use]
+    pub fn machines(&self) -> Vec<Endpoint> {
+        let has_controllers = self.toy.terms().contains(Term::Controller);
+        processes(self.worlds[0].world())
+            .filter(|id| has_controllers || !matches!(id, Endpoint::Controller(_)))
+            .collect()
+    }
+
+    /// What undoes each fault of the first world.
+    #[must_use]
+    pub fn repairs(&self) -> Vec<Fault> {
+        let repair = |fault: &PresentFault| {
+            let mut offered = self.faults(fault.place).into_iter();
+            if fault.kind == FaultKind::CutOff { offered.next_back() } else { offered.next() }
+        };
+        self.worlds[0].faults.present.iter().filter_map(repair).collect()
+    }
+
+    pub(super) fn has_only_faults(&self, kinds: &[FaultKind]) -> bool {
+        self.worlds.iter().flat_map(|world| world.faults.at_work()).all(|kind| kinds.contains(&kind))
+    }
+
+    /// Such as "broker 2 is down".
+    pub(super) fn fault_clause(&self, fault: &PresentFault) -> String {
+        match fault.place {
+            Place::Machine(id) => format!("{} is {}", self.program_name(id), fault.kind.state()),
+            Place::Wire(link) => format!("{} can't reach {}", self.name(link.to), self.name(link.from)),
+        }
+    }
+
+    pub(super) fn name(&self, id: Endpoint) -> String {
+        let own = self.worlds[0].world().names().resolve(id);
+        match self.cast.label_of(&id.to_string()) {
+            Some(label) => label.to_owned(),
+            None if own != id.to_string() => own,
+            None => endpoint_name(id),
+        }
+    }
+
+    fn program_name(&self, id: Endpoint) -> String {
+        self.name(face(self.worlds[0].world(), id))
+    }
+
+    /// The cast, with one name for both halves of a program that reads and writes.
+    pub(super) fn programs(&self, world: &Simulation) -> Cast {
+        let mut cast = self.cast.clone();
+        for id in processes(world.world()).filter(|id| face(world.world(), *id) != *id) {
+            cast.rename(&id.to_string(), &self.program_name(id));
+        }
+        cast
     }
 }
 
 /// A program that reads and writes is drawn as its producer, and has that one's name.
 fn face(world: &World, id: Endpoint) -> Endpoint {
-    let own = world.producers.keys().find(|producer| world.handler_with(**producer).map(Endpoint::from) == Some(id));
-    own.map_or(id, |producer| (*producer).into())
+    let drawn = world.producers.keys().filter(|producer| !writes_changelog(world, **producer));
+    let mut drawn = drawn.map(|producer| Endpoint::from(*producer));
+    drawn.find(|producer| process_of(world, *producer) == id).unwrap_or(id)
 }
 
+/// A handler's producer runs in its consumer's process.
+fn process_of(world: &World, id: Endpoint) -> Endpoint {
+    match id {
+        Endpoint::Producer(producer) => world.handler_with(producer).map_or(id, Endpoint::from),
+        _ => id,
+    }
+}
+
+/// `setup` is the toy's script, which says how a producer is started.
 fn of_process(world: &World, setup: &str, id: Endpoint) -> (&'static str, String) {
-    let declaration = || setup.lines().find(|line| line.starts_with(&format!("producer {id}"))).unwrap_or_default();
+    let declaration = || {
+        let start = world.names().resolve(format!("producer {id}"));
+        setup.lines().find(|line| line.starts_with(&start)).unwrap_or_default()
+    };
     match (Health::of(world, id), id) {
         (Health::Up, _) => ("Crash", format!("crash {id}")),
         (Health::Frozen, _) => ("Thaw", format!("thaw {id}")),
@@ -53,51 +153,30 @@ fn of_process(world: &World, setup: &str, id: Endpoint) -> (&'static str, String
     }
 }
 
-fn of_links(world: &World, id: Endpoint) -> (&'static str, String) {
-    let (verb, command) = if is_cut_off(world, id) { ("Reconnect", "heal") } else { ("Cut off", "cut") };
-    (verb, links_of(world, id).into_iter().map(|link| line(command, link)).collect())
+pub(super) fn link_line(command: &str, link: Link) -> String {
+    format!("{command} {}-{} both=true", link.from, link.to)
 }
 
-fn line(command: &str, link: Link) -> String {
-    format!("{command} {}-{} both=true\n", link.from, link.to)
+pub(super) fn is_link_of(world: &World, id: Endpoint, link: Link) -> bool {
+    process_of(world, link.from) == id || process_of(world, link.to) == id
 }
 
 /// Every link that a machine uses, also those of a consumer's own producer.
-fn links_of(world: &World, id: Endpoint) -> Vec<Link> {
-    let is_own = |end: &Endpoint| match (*end, id) {
-        (Endpoint::Producer(producer), Endpoint::Consumer(consumer)) => world.handler_with(producer) == Some(consumer),
-        _ => *end == id,
-    };
+pub(super) fn links_of(world: &World, id: Endpoint) -> Vec<Link> {
     let talk = |ends: [Endpoint; 2]| match ends {
         [Endpoint::Controller(_), Endpoint::Controller(_)] => true,
         _ => ends.iter().any(|end| matches!(end, Endpoint::Broker(_))),
     };
-    let pairs = endpoints(world).filter(is_own).flat_map(|from| endpoints(world).map(move |to| Link { from, to }));
+    let own = endpoints(world).filter(|end| process_of(world, *end) == id);
+    let pairs = own.flat_map(|from| endpoints(world).map(move |to| Link { from, to }));
     pairs.filter(|link| link.from != link.to && talk([link.from, link.to])).collect()
 }
 
-pub(super) fn endpoints(world: &World) -> impl Iterator<Item = Endpoint> {
+fn endpoints(world: &World) -> impl Iterator<Item = Endpoint> {
     let servers = world.brokers.keys().map(|id| (*id).into()).chain(world.controllers.keys().map(|id| (*id).into()));
     servers.chain(world.producers.keys().map(|id| (*id).into())).chain(world.consumers.keys().map(|id| (*id).into()))
 }
 
-pub(super) fn is_cut_off(world: &World, id: Endpoint) -> bool {
-    !world.network.cut.is_empty() && links_of(world, id).iter().all(|link| world.network.cut.contains_key(link))
-}
-
-/// Each fault as a clause, such as "broker 2 is down". A consumer that was closed is none.
-pub(super) fn present(world: &World) -> Vec<String> {
-    let is_program = |id: &Endpoint| !matches!(id, Endpoint::Producer(id) if world.handler_with(*id).is_some());
-    let of_machine = |id: Endpoint| {
-        let state = match Health::of(world, id) {
-            Health::Crashed => Some("down"),
-            Health::Frozen => Some("frozen"),
-            _ => is_cut_off(world, id).then_some("cut off"),
-        };
-        Some(format!("{} is {}", endpoint_name(face(world, id)), state?))
-    };
-    let is_alone = |link: &&Link| link.from < link.to && !is_cut_off(world, link.from) && !is_cut_off(world, link.to);
-    let of_link = |link: &Link| format!("{} can't reach {}", endpoint_name(link.to), endpoint_name(link.from));
-    let links = world.network.cut.keys().filter(is_alone).map(of_link);
-    endpoints(world).filter(is_program).filter_map(of_machine).chain(links).collect()
+pub(super) fn processes(world: &World) -> impl Iterator<Item = Endpoint> {
+    endpoints(world).filter(|id| process_of(world, *id) == *id)
 }

@@ -1,10 +1,9 @@
 //! What there is to draw of a toy.
 
+use super::Toy;
 use super::chart::Chart;
-use super::expression::fill;
 use super::game::Game;
 use super::simulation::Simulation;
-use super::{Toy, faults};
 use crate::close_up::{CloseUp, Focus, Kind};
 use crate::frame::Frame;
 use crate::ids::Tick;
@@ -66,12 +65,11 @@ impl Game {
     }
 
     fn world_frame(&self, index: usize, world: &Simulation) -> WorldFrame {
-        let figures = self.toy.readout.figures.iter().filter_map(|it| world.read(&it.reading));
         WorldFrame {
-            name: self.toy.worlds.get(index).map(|it| fill(&it.name, &|name| self.value(name))).unwrap_or_default(),
+            name: self.world_name(index),
             stage: self.toy.picture.close_up.is_none().then(|| self.stage(world)),
-            faults: faults::present(world.world()).into_iter().map(|fault| self.cast.label(fault)).collect(),
-            figures: figures.map(|it| (it.number, it.text)).collect(),
+            faults: world.faults.present.iter().map(|fault| self.fault_clause(fault)).collect(),
+            figures: world.figures(),
             chart: self.chart(world),
         }
     }

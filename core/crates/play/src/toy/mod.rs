@@ -7,29 +7,33 @@
 mod caption;
 mod chart;
 mod clock;
-mod expression;
 mod faults;
 mod frame;
 mod game;
 mod goal;
-mod reading;
+mod moves;
+mod problems;
 mod simulation;
 mod stage;
-mod tally;
+mod template;
+mod trouble;
+mod when;
 mod window;
 
 pub use chart::{Bar, Chart, Lane, MoveMark, Span};
 pub use faults::{Fault, Place};
 pub use frame::{ToyFrame, WorldFrame};
-pub use game::{ControlState, Game};
-pub use goal::GoalState;
+pub use game::Game;
+pub use goal::{GoalState, TaskState};
+pub use moves::ControlState;
+pub use trouble::FaultKind;
+pub use when::When;
 
 use std::collections::BTreeMap;
 
 use crate::frame::{Term, Terms};
 
-/// Its scripts and texts are templates: `{name}` stands for a dial's value or for a reading. A condition compares two
-/// such names, or one and a number, as in `backlog >= 8`.
+/// Its scripts, captions, hints and moves are templates: `{name}` stands for a dial's value or for a quantity.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize), serde(default, deny_unknown_fields))]
 pub struct Toy {
@@ -48,17 +52,19 @@ pub struct Toy {
     pub picture: Picture,
     pub controls: Vec<Control>,
     pub readout: Readout,
-    /// The parts of the goal, in order.
-    pub stages: Vec<Stage>,
-    /// What is said once the goal is reached.
-    pub won: String,
-    /// The first whose conditions hold is shown.
+    /// The goal is reached once all are ticked, in any order.
+    pub tasks: Vec<Task>,
+    /// The first that applies is shown under the tasks, to say what went wrong or what to do next.
+    pub hints: Vec<Conditional>,
+    /// Each says why the goal can't be reached any more. They apply under any fault.
+    pub dead_ends: Vec<Conditional>,
+    /// The first that applies is shown. If none does, the experiments' caption is.
     pub captions: Vec<Conditional>,
-    /// The clock stands still for a few seconds when one's conditions start to hold.
+    /// The clock stands still for a few seconds when one starts to apply.
     pub holds: Vec<Conditional>,
     /// What happens regularly without being asked for, such as a flush to disk.
     pub chore: Option<Chore>,
-    /// One way to reach the goal.
+    /// A way to reach the goal from anywhere: once a second, the first of these that applies and is on offer.
     pub win: Vec<Move>,
 }
 
@@ -113,7 +119,6 @@ pub enum Detail {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize), serde(default, deny_unknown_fields))]
 pub struct Control {
-    /// A dial reads as its value, and a button as the number of presses in this stage of the goal.
     pub id: String,
     pub label: String,
     pub kind: ControlKind,
@@ -129,8 +134,10 @@ pub struct Control {
     pub undo: String,
     /// The only world that it acts in.
     pub world: Option<usize>,
-    /// A button can only be pressed while these hold.
-    pub when: Vec<String>,
+    /// It is hidden until this has held once.
+    pub appears: Option<When>,
+    /// A button can only be pressed while this holds.
+    pub when: When,
     /// At other times, it does this instead.
     pub otherwise: Option<Variant>,
 }
@@ -196,6 +203,8 @@ pub struct Readout {
     pub chart: Option<ChartKind>,
     /// Shown as numbers. They are also the lines of a [`ChartKind::Trend`].
     pub figures: Vec<Figure>,
+    /// The wait to beat, which [`ChartKind::Waits`] draws as a line.
+    pub target_ms: Option<u32>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -205,7 +214,7 @@ pub enum ChartKind {
     Waits,
     /// How many orders each batch had.
     Batches,
-    /// What is left to do in each partition.
+    /// What each consumer has left to do.
     Backlogs,
     Trend,
     /// Whom each machine took for the leader.
@@ -216,37 +225,37 @@ pub enum ChartKind {
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize), serde(default, deny_unknown_fields))]
 pub struct Figure {
     pub label: String,
-    pub reading: String,
+    /// While it has no value, the figure keeps its last one.
+    pub quantity: String,
     /// Anything but zero is harm.
     pub is_harm: bool,
 }
 
-/// Besides the readings, its text and conditions have `peak` and `gain` of what it watches, and `before`, which is the
-/// previous stage's peak.
+/// Something to bring about. Once ticked, it stays so.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize), serde(default, deny_unknown_fields))]
-pub struct Stage {
+pub struct Task {
+    pub id: String,
+    /// It names everything that the learner has to do for `when` to hold.
     pub text: String,
-    pub watch: Option<String>,
-    /// The first of them that compares amounts also fills the progress bar.
-    pub until: Vec<String>,
-    /// For how long they have to hold.
+    /// What has happened, and why. `when` checks each of its clauses. All of them together explain the win.
+    pub told: String,
+    pub when: When,
+    /// For how long that has to hold.
     pub for_ms: u32,
-    /// While any of these holds, the stage starts again.
-    pub unless: Vec<String>,
-    /// The whole goal starts again then.
-    pub falls_back: bool,
-    /// The first whose conditions hold replaces the text, to say what went wrong or what to do next.
-    pub hints: Vec<Conditional>,
+    /// It isn't ticked while any other kind of fault is at work.
+    pub faults: Vec<FaultKind>,
+    /// No fault can make `told` false.
+    pub allows_any_fault: bool,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize), serde(default, deny_unknown_fields))]
 pub struct Conditional {
-    pub when: Vec<String>,
+    pub when: When,
     pub text: String,
-    /// How many faults the text accounts for. With more, the caption names what the writer is waiting for instead.
-    pub faults: usize,
+    /// It doesn't apply while any other kind of fault is at work.
+    pub faults: Vec<FaultKind>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -261,14 +270,40 @@ pub struct Chore {
 pub struct Move {
     /// A control's id, with `: value` after it unless it is a button. Or the label of a [`Fault`].
     pub make: String,
-    /// It waits for these. Without any, it follows the previous move after a second.
-    pub when: Vec<String>,
+    pub when: When,
 }
 
 impl Toy {
     #[must_use]
     pub fn shows(&self, detail: Detail) -> bool {
         self.picture.details.contains(&detail)
+    }
+
+    fn conditionals(&self) -> impl Iterator<Item = &Conditional> {
+        [&self.hints, &self.dead_ends, &self.captions, &self.holds].into_iter().flatten()
+    }
+
+    fn whens(&self) -> impl Iterator<Item = &When> {
+        let of_controls = self.controls.iter().flat_map(|control| control.appears.iter().chain([&control.when]));
+        let of_texts = self.tasks.iter().map(|task| &task.when).chain(self.conditionals().map(|text| &text.when));
+        of_controls.chain(of_texts).chain(self.win.iter().map(|it| &it.when))
+    }
+
+    /// Each world's setup, with the dials at these positions.
+    fn scripts(&self, positions: &[usize]) -> Vec<String> {
+        let own_lines = |index: usize| self.worlds.get(index).map_or("", |world| &world.script);
+        let script = |index| self.fill_dials(&self.script.replace("{world}", own_lines(index)), positions);
+        (0..self.worlds.len().max(1)).map(script).collect()
+    }
+
+    fn fill_dials(&self, script: &str, positions: &[usize]) -> String {
+        template::fill(script, &|id| self.dial_meaning(id, positions).cloned())
+    }
+
+    /// A dial's value, as a script has it.
+    fn dial_meaning(&self, id: &str, positions: &[usize]) -> Option<&String> {
+        let (control, position) = self.controls.iter().zip(positions).find(|(control, _)| control.id == id)?;
+        control.means.get(*position).or(control.values.get(*position))
     }
 
     fn terms(&self) -> Terms {

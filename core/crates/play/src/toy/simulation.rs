@@ -3,23 +3,28 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use super::tally::{Reads, Tally, remember};
-use super::window::Window;
+use super::faults::{is_link_of, link_line, links_of};
+use super::trouble::Faults;
+use super::window::{Stretch, Window};
 use super::{ChartKind, Toy, clock};
 use crate::command::{Command, Script};
+use crate::goal::{Quantity, Sight, is_flushing};
 use crate::ids::{BrokerId, Endpoint, MessageId, PartitionId, ProducerIndex, Tick};
 use crate::live::{LiveCluster, Playhead};
-use crate::queries::metadata;
+use crate::queries::{is_down, metadata};
 use crate::refusal::try_first_step;
 use crate::world::{PartitionView, Process, World};
 
 pub(super) const SAMPLE_MS: i64 = 250;
+/// How many samples and moves are remembered.
+const HISTORY: usize = 120;
+/// What a move has led to stops being news after this long.
+const STRETCH_MS_MAX: i64 = 30_000;
 
 #[derive(Clone, Debug)]
 pub(super) struct Sample {
     pub(super) at: Tick,
     pub(super) figures: Vec<i64>,
-    pub(super) backlogs: Vec<i64>,
     /// Whom each running machine takes for the leader.
     pub(super) beliefs: Vec<(Endpoint, Option<BrokerId>)>,
 }
@@ -33,14 +38,18 @@ pub(super) struct Simulation {
     pub(super) traffic: Vec<MessageId>,
     /// The producer that places the orders, which is the script's first.
     pub(super) writer: ProducerIndex,
-    pub(super) tally: Tally,
+    pub(super) faults: Faults,
+    /// The world just before the learner's last move.
+    pub(super) before_move: Sight,
+    /// From that move on, unless that is long ago.
+    pub(super) stretch: Stretch,
+    /// Each figure's.
+    quantities: Vec<Option<Quantity>>,
     pub(super) samples: VecDeque<Sample>,
-    /// The log's length after the latest cleaning.
-    pub(super) cleaned_to: i64,
-    /// Lines that follow a `wait`, with their times. They are still templates.
-    pub(super) agenda: VecDeque<(Tick, String)>,
+    /// Lines that follow a `wait`, with their times.
+    agenda: VecDeque<(Tick, String)>,
     /// The writer is being restarted with other settings until then.
-    pub(super) restarts_until: Tick,
+    restarts_until: Tick,
 }
 
 impl Simulation {
@@ -48,18 +57,48 @@ impl Simulation {
         let script = Script::parse(script).script;
         let mut cluster = LiveCluster::start(&script, None);
         cluster.seek(Tick(script.duration_ms()));
+        let (window, names) = (Window::default(), cluster.world().names());
         Simulation {
             writer: cluster.world().producers.keys().next().copied().unwrap_or(ProducerIndex(1)),
             toy: Arc::clone(toy),
-            cluster,
-            window: Window::default(),
             traffic: Vec::new(),
-            tally: Tally::default(),
+            faults: Faults::default(),
+            before_move: sight(&cluster, &window),
+            stretch: Stretch::begin(&cluster),
+            quantities: toy.readout.figures.iter().map(|it| Quantity::parse_with_names(&it.quantity, names)).collect(),
             samples: VecDeque::new(),
-            cleaned_to: 0,
             agenda: VecDeque::new(),
             restarts_until: Tick::ZERO,
+            cluster,
+            window,
         }
+    }
+
+    pub(super) fn sight(&self) -> Sight {
+        sight(&self.cluster, &self.window)
+    }
+
+    pub(super) fn quantity(&self, name: &str) -> Option<Quantity> {
+        Quantity::parse_with_names(name, self.world().names())
+    }
+
+    pub(super) fn read(&self, name: &str) -> Option<i64> {
+        self.quantity(name)?.read(&self.sight())
+    }
+
+    /// Each figure's number, and its text.
+    pub(super) fn figures(&self) -> Vec<(i64, String)> {
+        let sight = self.sight();
+        let figure = |(index, quantity): (usize, &Quantity)| {
+            let last = self.samples.back().map_or(0, |sample| sample.figures[index]);
+            let number = quantity.read(&sight).unwrap_or(last);
+            (number, quantity.format_value(number))
+        };
+        self.quantities.iter().flatten().enumerate().map(figure).collect()
+    }
+
+    pub(super) fn begin_move(&mut self) {
+        (self.before_move, self.stretch) = (self.sight(), Stretch::begin(&self.cluster));
     }
 
     pub(super) fn now(&self) -> Tick {
@@ -85,17 +124,21 @@ impl Simulation {
 
     /// `send` would bring back a program that has ended. One that is inside `flush()` is blocked.
     pub(super) fn takes_orders(&self) -> bool {
-        !crate::queries::is_down(self.world(), self.writer) && !self.tally.is_flushing && !self.is_restarting()
+        !is_down(self.world(), self.writer) && !self.is_flushing() && !self.is_restarting()
+    }
+
+    pub(super) fn is_flushing(&self) -> bool {
+        is_flushing(self.world(), self.window.all(), self.writer)
     }
 
     pub(super) fn advance(&mut self, ms: i64) {
-        let (to, writer, cleanings) = (self.now().plus_ms(ms), self.writer, self.tally.cleanings);
-        let (tally, window) = (&mut self.tally, &mut self.window);
-        self.cluster.seek_with(to, &mut |head, to| play(head, to, writer, tally, window));
-        self.catch_up();
-        if self.tally.cleanings > cleanings {
-            self.cleaned_to = self.length();
+        if self.now().0 - self.stretch.began.0 > STRETCH_MS_MAX {
+            self.stretch = Stretch::begin(&self.cluster);
         }
+        let to = self.now().plus_ms(ms);
+        let (stretch, window) = (&mut self.stretch, &mut self.window);
+        self.cluster.seek_with(to, &mut |head, to| play(head, to, stretch, window));
+        self.catch_up();
     }
 
     fn catch_up(&mut self) {
@@ -103,8 +146,8 @@ impl Simulation {
         self.traffic = clock::traffic(&self.toy, self.cluster.world());
     }
 
-    /// Puts a script's lines on the agenda, and returns when the last is due.
-    pub(super) fn schedule(&mut self, script: &str) -> Tick {
+    /// Executes a script's lines, each after the waits before it. Returns when the last is due.
+    pub(super) fn run(&mut self, script: &str) -> Tick {
         let mut at = self.now();
         for line in script.lines().map(str::trim).filter(|line| !line.is_empty()) {
             match line.strip_prefix("wait ").and_then(|ms| ms.parse().ok()) {
@@ -112,12 +155,56 @@ impl Simulation {
                 None => self.agenda.insert(self.agenda.partition_point(|(due, _)| *due <= at), (at, line.to_owned())),
             }
         }
+        self.run_agenda();
+        // The script may have added a machine.
+        self.cut_links();
         at
     }
 
-    pub(super) fn take_due(&mut self) -> Option<String> {
-        self.agenda.front().filter(|(at, _)| *at <= self.cluster.now())?;
-        self.agenda.pop_front().map(|(_, line)| line)
+    /// It replaces a restart that is still under way.
+    pub(super) fn restart_writer(&mut self, script: &str) {
+        self.agenda.clear();
+        self.restarts_until = self.run(script);
+    }
+
+    pub(super) fn run_agenda(&mut self) {
+        let now = self.now();
+        while let Some((_, line)) = self.agenda.pop_front_if(|(at, _)| *at <= now) {
+            self.execute(&line, None);
+        }
+        self.note_faults();
+    }
+
+    fn note_faults(&mut self) {
+        let mut faults = std::mem::take(&mut self.faults);
+        faults.update(self.partition(), self.now(), self.is_restarting().then(|| self.writer.into()));
+        self.faults = faults;
+    }
+
+    pub(super) fn cut_off(&mut self, id: Endpoint) {
+        self.faults.cut_off.push(id);
+        self.cut_links();
+        self.note_faults();
+    }
+
+    fn cut_links(&mut self) {
+        let links: Vec<_> = self.faults.cut_off.iter().flat_map(|id| links_of(self.world(), *id)).collect();
+        for link in links {
+            if !self.world().network.cut.contains_key(&link) {
+                self.execute(&link_line("cut", link), None);
+            }
+        }
+    }
+
+    /// Its links to other machines that are cut off stay cut.
+    pub(super) fn reconnect(&mut self, id: Endpoint) {
+        self.faults.cut_off.retain(|other| *other != id);
+        for link in links_of(self.world(), id) {
+            if !self.faults.cut_off.iter().any(|other| is_link_of(self.world(), *other, link)) {
+                self.execute(&link_line("heal", link), None);
+            }
+        }
+        self.note_faults();
     }
 
     /// Does nothing with a line that the engine would refuse. `typed_key` replaces the key of a record.
@@ -127,7 +214,6 @@ impl Simulation {
         for command in &mut commands {
             if let (Some(typed), Command::Send { key, .. }) = (typed_key, command) {
                 *key = Some(typed.to_owned());
-                self.tally.typed = Some((typed.to_owned(), None));
             }
         }
         if !parsed.problems.is_empty() || try_first_step(self.world(), &commands).is_err() {
@@ -136,20 +222,14 @@ impl Simulation {
         let mut head = self.cluster.edit();
         let now = head.run.now();
         head.run.insert(head.script, &commands);
-        play(&mut head, now, self.writer, &mut self.tally, &mut self.window);
+        play(&mut head, now, &mut self.stretch, &mut self.window);
         self.catch_up();
-        let started_after = self.tally.orders.back().map(|order| order.id);
-        for id in self.cluster.world().consumers.keys() {
-            self.tally.reads.entry(*id).or_insert(Reads { started_after, ..Reads::default() });
-        }
     }
 
     pub(super) fn sample(&mut self) {
-        let toy = &self.toy;
-        let figures = toy.readout.figures.iter().map(|it| self.read(&it.reading).map_or(0, |it| it.number)).collect();
-        let beliefs = if toy.readout.chart == Some(ChartKind::Beliefs) { self.beliefs() } else { Vec::new() };
-        let backlogs = self.partitions().map(|view| self.backlog(view)).collect();
-        let sample = Sample { at: self.now(), figures, backlogs, beliefs };
+        let figures = self.figures().into_iter().map(|(number, _)| number).collect();
+        let beliefs = if self.toy.readout.chart == Some(ChartKind::Beliefs) { self.beliefs() } else { Vec::new() };
+        let sample = Sample { at: self.now(), figures, beliefs };
         remember(&mut self.samples, sample);
     }
 
@@ -159,15 +239,26 @@ impl Simulation {
         let controller = active.map(|id| (id, metadata(view).and_then(|it| it.partition.leader)));
         let running = view.brokers().filter(|it| !matches!(it.node.process, Process::Down { .. }));
         let brokers = running.map(|it| (it.id.into(), it.known.partition.leader));
-        let is_up = !crate::queries::is_down(self.world(), writer);
+        let is_up = !is_down(self.world(), writer);
         let client = is_up.then(|| (writer, self.world().leader_known_to(writer, view.id)));
         controller.into_iter().chain(brokers).chain(client).collect()
     }
 }
 
-fn play(head: &mut Playhead<'_>, to: Tick, writer: ProducerIndex, tally: &mut Tally, window: &mut Window) {
+fn sight(cluster: &LiveCluster, window: &Window) -> Sight {
+    Sight::live(cluster.world().clone(), cluster.now(), cluster.summarizer().clone(), Arc::clone(window.all()))
+}
+
+fn play(head: &mut Playhead<'_>, to: Tick, stretch: &mut Stretch, window: &mut Window) {
     head.play_observing(to, &mut |event| {
-        tally.push(event, writer);
+        stretch.events.push(Arc::clone(event));
         window.push(event);
     });
+}
+
+pub(super) fn remember<T>(history: &mut VecDeque<T>, item: T) {
+    history.push_back(item);
+    if history.len() > HISTORY {
+        history.pop_front();
+    }
 }

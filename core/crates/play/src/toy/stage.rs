@@ -2,15 +2,17 @@
 
 use super::Detail;
 use super::game::Game;
-use super::reading::RECENT_MS;
 use super::simulation::Simulation;
-use super::tally::Order;
+use crate::event::{ConsumerEvent, EventKind};
 use crate::frame::picture::{Flow, Focus, Instrument, Parcel, ParcelState, Row, Tone};
 use crate::frame::{Frame, Tape, TapeId, Term, of_newest, standing_lines};
+use crate::goal::Fate;
+use crate::goal::sends::{self, SentRecord};
 use crate::ideas::{show_cuts, show_sweep};
-use crate::ids::{ConsumerIndex, Endpoint, Offset};
+use crate::ids::{ConsumerIndex, Endpoint, Offset, RecordId};
+use crate::lag::first_unprocessed;
 use crate::narration::{Sentence, count};
-use crate::queries::{Health, has_left, is_down};
+use crate::queries::{Health, has_left, is_down, live_position};
 
 /// How many of a log's newest offsets a frame has.
 const OFFSETS: i64 = 40;
@@ -20,6 +22,8 @@ const BATCH_SLOTS: usize = 6;
 const TABLE_ROWS: usize = 6;
 /// A cut drops a record this many columns behind the end of its log.
 const DROP_COLUMNS: i64 = 2;
+/// For how long a cut is shown.
+const CUT_MS: i64 = 6_000;
 
 impl Game {
     pub(super) fn stage(&self, world: &Simulation) -> Frame {
@@ -41,12 +45,14 @@ impl Game {
             watermark: toy.picture.watermark.clone(),
             has_label_row: toy.shows(Detail::Sweep),
         });
-        frame.tapes.iter_mut().for_each(|tape| mark_unfinished_work(world, tape));
+        if !self.is_about_commits() {
+            frame.tapes.iter_mut().for_each(|tape| mark_unfinished_work(world, tape));
+        }
         if toy.shows(Detail::Sweep) {
             show_sweep(world.world(), world.window.events(), &mut frame);
         }
         if toy.shows(Detail::Cuts) {
-            let events = world.window.since(world.now().plus_ms(-RECENT_MS));
+            let events = world.window.since(world.now().plus_ms(-CUT_MS));
             show_cuts(world.partition(), events, &|index| world.window.world_before(&events[index]), &mut frame);
         }
         frame.picture.scroll_to = None;
@@ -59,6 +65,11 @@ impl Game {
         frame
     }
 
+    /// Then a reader's pin is its true position, and its tray has what it hasn't finished.
+    fn is_about_commits(&self) -> bool {
+        self.toy.terms().contains(Term::CommittedOffset)
+    }
+
     fn show_clients(&self, world: &Simulation, frame: &mut Frame) {
         frame.actors.retain(|actor| match actor.id {
             Endpoint::Consumer(id) => world.world().consumers.get(&id).is_some_and(|it| !has_left(it)),
@@ -69,7 +80,7 @@ impl Game {
                 Endpoint::Producer(_) => self.writers_tray(world),
                 Endpoint::Consumer(id) => match &actor.table {
                     Some(view) => table(&view.rows),
-                    None => readers_tray(world, id),
+                    None => readers_tray(world, id, self.is_about_commits()),
                 },
                 _ => continue,
             };
@@ -89,19 +100,20 @@ impl Game {
     /// Where replies don't travel, it only says what has been sent.
     fn writers_tray(&self, world: &Simulation) -> Instrument {
         let slots = if self.toy.terms().contains(Term::Batch) { BATCH_SLOTS } else { TRAY_SLOTS };
-        let (orders, unsent) = (&world.tally.orders, world.unsent());
+        let (orders, unsent) = (sends::records(world.window.all(), world.writer), world.unsent());
         let is_up = !is_down(world.world(), world.writer);
         if !self.toy.shows(Detail::Replies) {
-            let latest = orders.iter().skip(orders.len().saturating_sub(slots)).filter(|_| is_up);
-            let records = latest.map(|order| parcel(order, ParcelState::Normal)).collect();
-            return tray(format!("{} placed", count(world.tally.placed, "order")), records, slots);
+            let latest = orders.take(if is_up { slots } else { 0 }).map(|order| parcel(order, ParcelState::Normal));
+            let placed = world.world().producers.get(&world.writer).map_or(0, |writer| writer.given as usize);
+            return tray(format!("{} placed", count(placed, "order")), oldest_first(latest), slots);
         }
-        let state = |order: &Order| if unsent.contains(&order.id) { ParcelState::Normal } else { ParcelState::Waiting };
-        let records = Vec::from_iter(world.tally.pending().map(|order| parcel(order, state(order))));
+        let state = |id| if unsent.contains(&id) { ParcelState::Normal } else { ParcelState::Waiting };
+        let pending = orders.filter(|order| order.fate == Fate::Waits);
+        let records = oldest_first(pending.map(|order| parcel(order, state(order.id))));
         let label = match (unsent.len(), records.len().saturating_sub(unsent.len())) {
             _ if world.is_restarting() => "restarting".to_owned(),
             _ if !is_up => "not running".to_owned(),
-            _ if world.tally.is_flushing => "in flush()".to_owned(),
+            _ if world.is_flushing() => "in flush()".to_owned(),
             (0, 0) => "nothing waiting".to_owned(),
             (0, sent @ ..10) => format!("{sent} waiting for a reply"),
             (0, sent) => format!("{sent} without a reply"),
@@ -115,20 +127,47 @@ impl Game {
 /// A reader's pin stands at the first record that it hasn't finished, which may be before its position.
 fn mark_unfinished_work(world: &Simulation, tape: &mut Tape) {
     let view = if let TapeId::Partition(id) = tape.id { world.world().partition(id) } else { world.partition() };
-    tape.marks.retain_mut(|mark| world.place_of(view, mark.consumer).map(|offset| mark.offset = offset).is_some());
+    tape.marks.retain_mut(|mark| {
+        let Some(position) = live_position(view, mark.consumer) else { return false };
+        let unprocessed = first_unprocessed(world.cluster.summarizer(), mark.consumer);
+        mark.offset = unprocessed.get(&view.id).copied().unwrap_or(position);
+        true
+    });
 }
 
-fn readers_tray(world: &Simulation, id: ConsumerIndex) -> Instrument {
-    let reads = world.tally.reads.get(&id);
-    let latest = reads.iter().flat_map(|it| it.latest.iter().skip(it.latest.len().saturating_sub(TRAY_SLOTS)));
-    let orders = latest.filter_map(|record| world.tally.orders.iter().rfind(|order| order.id == *record));
-    let is_up = !is_down(world.world(), id);
-    let label = match reads.map_or(0, |it| it.total) {
-        _ if !is_up => "not running".to_owned(),
-        _ if world.partitions().all(|view| world.place_of(view, id).is_none()) => "has no partition".to_owned(),
+impl Simulation {
+    /// The orders that haven't left the writer.
+    pub(super) fn unsent(&self) -> Vec<RecordId> {
+        let views = self.world().producer_views(self.writer);
+        views.flat_map(|view| view.unsent().map(|(id, _)| *id)).collect()
+    }
+}
+
+/// The latest orders that it has polled, or only those that it still has to finish.
+fn readers_tray(world: &Simulation, id: ConsumerIndex, only_unfinished: bool) -> Instrument {
+    if is_down(world.world(), id) {
+        return tray("not running".to_owned(), Vec::new(), TRAY_SLOTS);
+    }
+    let (events, unfinished) = (world.window.all(), world.cluster.summarizer().unprocessed(id).count());
+    let polls = events.iter().rev().filter_map(|event| match &event.kind {
+        EventKind::Consumer(reader, ConsumerEvent::RecordsRead { records, .. }) if *reader == id => Some(records),
+        _ => None,
+    });
+    let shown = if only_unfinished { unfinished.min(TRAY_SLOTS) } else { TRAY_SLOTS };
+    let latest = polls.flat_map(|records| records.iter().rev()).take(shown);
+    let orders = latest.filter_map(|(_, id)| sends::records(events, world.writer).find(|order| order.id == *id));
+    let label = match world.world().consumers.get(&id).map_or(0, |reader| reader.read) {
+        _ if world.partitions().all(|view| live_position(view, id).is_none()) => "has no partition".to_owned(),
+        _ if only_unfinished => format!("{unfinished} to finish"),
         total => format!("has read {total}"),
     };
-    tray(label, orders.filter(|_| is_up).map(|order| parcel(order, ParcelState::Normal)).collect(), TRAY_SLOTS)
+    tray(label, oldest_first(orders.map(|order| parcel(order, ParcelState::Normal))), TRAY_SLOTS)
+}
+
+fn oldest_first(newest_first: impl Iterator<Item = Parcel>) -> Vec<Parcel> {
+    let mut parcels: Vec<_> = newest_first.collect();
+    parcels.reverse();
+    parcels
 }
 
 fn table(rows: &[(String, i64)]) -> Instrument {
@@ -140,6 +179,7 @@ fn tray(label: String, records: Vec<Parcel>, slots: usize) -> Instrument {
     Instrument::Tray { label, records, slots, tone: Tone::Quiet }
 }
 
-fn parcel(order: &Order, state: ParcelState) -> Parcel {
-    Parcel { record: Some(order.id), key: order.key.clone(), value: order.value.clone(), state, note: String::new() }
+fn parcel(order: SentRecord<'_>, state: ParcelState) -> Parcel {
+    let (key, value) = (order.key.map(str::to_owned), order.value.map(str::to_owned));
+    Parcel { record: Some(order.id), key, value, state, note: String::new() }
 }

@@ -66,6 +66,18 @@ impl Run {
         Run { seed: world.seed, recording, executed, end: world }
     }
 
+    /// The latest events of a live run, between the worlds before and after them. It can be read, but not forked.
+    #[must_use]
+    pub fn of_events(start: World, events: Vec<Arc<Event>>, end: World) -> Self {
+        let recording = Recording { events, snapshots: vec![start], ..Recording::at_most(EVENTS_MOST) };
+        Run { seed: end.seed, recording, executed: Vec::new(), end }
+    }
+
+    /// How many events its worlds had seen before its first. Only a run [`Run::of_events`] has any.
+    fn earlier_events(&self) -> usize {
+        self.end.event_count().saturating_sub(self.len())
+    }
+
     fn play_rest(mut self, script: &Script) -> Self {
         for line in &script.lines[self.executed.len()..] {
             if self.is_cut() {
@@ -169,9 +181,10 @@ impl Run {
     #[must_use]
     pub fn world_at(&self, moment: Moment) -> World {
         let moment = moment.min(self.len());
-        let snapshot = self.recording.snapshot_before(moment).filter(|_| moment < self.len());
+        let earlier = self.earlier_events();
+        let snapshot = self.recording.snapshot_before(earlier + moment).filter(|_| moment < self.len());
         let mut world = snapshot.unwrap_or(&self.end).clone();
-        for event in &self.events()[world.event_count()..moment] {
+        for event in &self.events()[world.event_count() - earlier..moment] {
             world.apply_event(event);
         }
         world
@@ -294,7 +307,9 @@ impl Walk {
     /// The world after the first `moment` events, as [`Run::world_at`] has it.
     pub fn to(&mut self, moment: Moment) -> &World {
         let moment = moment.min(self.run.len());
-        let nearest_snapshot = self.run.recording.snapshot_before(moment).map_or(0, World::event_count);
+        let earlier = self.run.earlier_events();
+        let snapshot = self.run.recording.snapshot_before(earlier + moment);
+        let nearest_snapshot = snapshot.map_or(0, |world| world.event_count() - earlier);
         if self.at > moment || self.at < nearest_snapshot {
             self.world = self.run.world_at(moment);
         } else {

@@ -29,7 +29,10 @@ pub(super) fn stage(opener: Opener) -> AnyView {
         (count, false) => format!("{count}{}", words::WITHOUT_LOG),
     };
     publish_caption(caption);
-    Effect::new(move |_| opener.goal.set(Some(goal(writers.get() + readers.get(), connections()))));
+    Effect::new(move |_| {
+        let (programs, connections) = (writers.get() + readers.get(), connections());
+        opener.goal.update(|state| *state = Some(goal(state.take(), programs, connections)));
+    });
     let demonstrate = move |_| {
         writers.set(MOST);
         readers.set(MOST);
@@ -56,12 +59,17 @@ pub(super) fn stage(opener: Opener) -> AnyView {
     .into_any()
 }
 
-fn goal(programs: usize, connections: usize) -> GoalState {
-    let is_few = connections < CONNECTIONS_MAX;
-    let is_won = programs == 2 * MOST && is_few;
-    let text = if is_won { words::WON } else { words::TASK }.to_owned();
-    let percent = 70 * programs / (2 * MOST) + if is_few { 30 } else { 0 };
-    GoalState { stage: is_won.into(), is_won, text, percent: percent as i64 }
+/// What was ticked `before` stays so.
+fn goal(before: Option<GoalState>, programs: usize, connections: usize) -> GoalState {
+    let mut goal = before.unwrap_or_else(|| GoalState::open(words::TASKS));
+    let has_all = programs == 2 * MOST;
+    for (task, is_met) in goal.tasks.iter_mut().zip([has_all, has_all && connections < CONNECTIONS_MAX]) {
+        task.is_done |= is_met;
+    }
+    if goal.is_won() {
+        words::WON.clone_into(&mut goal.note);
+    }
+    goal
 }
 
 fn count(label: &str, site: Site, count: RwSignal<usize>) -> AnyView {
@@ -70,7 +78,22 @@ fn count(label: &str, site: Site, count: RwSignal<usize>) -> AnyView {
         site,
         values: (1..=MOST).map(|it| it.to_string()).collect(),
         position: Signal::derive(move || count.get() - 1),
+        is_hidden: Signal::stored(false),
         acts_on_release: false,
         turn: Callback::new(move |to: usize| count.set(to + 1)),
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn few_connections_only_count_with_all_programs_and_then_stay_ticked() {
+        assert!(!goal(None, 2, 1).has_result());
+        let tangled = goal(None, 18, 81);
+        assert!(tangled.has_result() && !tangled.is_won());
+        let won = goal(Some(tangled), 18, 18);
+        assert!(goal(Some(won), 2, 1).is_won());
+    }
 }
