@@ -80,7 +80,8 @@ fn one_cut_is_one_fault_and_one_repair() {
         let mut game = after(scene, &[("Cut off broker 1", 2)]);
         let frame = game.frame();
         assert_eq!(frame.worlds[0].faults, ["broker 1 is cut off"]);
-        assert!(game.written_caption().is_none() && !frame.caption.contains("k1"), "{}", frame.caption);
+        assert_contains(&frame.caption, "Broker 1 is cut off. ");
+        assert!(frame.caption.matches("cut off").count() == 1 && !frame.caption.contains("k1"), "{}", frame.caption);
         assert!(game.make("Reconnect broker 1"));
         assert_eq!(game.repairs(), []);
     }
@@ -162,4 +163,10 @@ fn a_run_that_can_not_be_won_says_why() {
     let game = after("05", &[("minimum: 1", 1), ("freeze", 6), ("power", 8)]);
     assert!(game.goal().is_stuck && game.goal().has_result());
     assert_contains(&game.goal().note, "has lost a confirmed order too");
+}
+
+#[test]
+fn a_dial_that_was_turned_during_an_outage_takes_effect_after_it() {
+    let game = after("03", &[("Cut off broker 1", 8), ("partitions: 4", 1), ("Reconnect broker 1", 6)]);
+    assert_eq!(game.read("partitions"), Some(4));
 }

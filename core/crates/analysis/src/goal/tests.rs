@@ -81,3 +81,22 @@ fn a_groups_lag_includes_polled_records_and_survives_its_last_member() {
     check(cluster, &[start, "crash c1", "wait 50000"], &[("group-lag g1", Some(1))]);
     check(cluster, &[&start.replace("=true", "=false"), "crash c1"], &[("group-lag g1", None)]);
 }
+
+#[test]
+fn a_producers_records_are_unsent_then_pending_and_then_a_batch() {
+    let start =
+        "producer p1 linger.ms=500\nwait 100\nsend p1 partition=0 value=a\nsend p1 partition=0 value=b\nwait 200";
+    let waiting = [("unsent p1", Some(2)), ("pending p1", Some(2)), ("last-batch p1", None), ("flushing p1", Some(0))];
+    check("brokers=1", &[start], &waiting);
+    let flushing = [("unsent p1", Some(0)), ("pending p1", Some(2)), ("flushing p1", Some(1))];
+    check("brokers=1", &[start, "freeze 1\nflush p1\nwait 1"], &flushing);
+    let done = [("pending p1", Some(0)), ("last-batch p1", Some(2)), ("flushing p1", Some(0)), ("running p1", Some(1))];
+    check("brokers=1", &[start, "flush p1\nwait 100"], &done);
+}
+
+#[test]
+fn a_live_run_has_no_quantity_that_needs_its_whole_history() {
+    let run = Run::play(&Script::parse("version 1\ncluster brokers=2\ncrash 2").script);
+    let sight = Sight::live(run.end().clone(), run.end().tick, Default::default(), Arc::default());
+    assert_eq!([Quantity::Down, Quantity::Crashes].map(|quantity| quantity.read(&sight)), [Some(1), None]);
+}

@@ -1,10 +1,13 @@
 //! The sentence under a toy's picture: a written one, or else what an experiment would say.
 
+use super::faults::Place;
 use super::game::Game;
 use super::simulation::Simulation;
 use crate::goal::sends;
 use crate::narration::sentence_case;
-use crate::outcome::{Change, Effect, Outcome};
+use crate::outcome::{Change, Effect, Outage, Outcome, Service};
+use crate::queries::is_down;
+use crate::world::World;
 
 /// A caption takes further sentences while it stays this short.
 const CAPTION_CHARS: usize = 120;
@@ -56,26 +59,38 @@ impl Game {
     fn outcome_in(&self, world: &Simulation) -> String {
         let mut folded = world.stretch.folded(&world.cluster);
         let mut outcome = Outcome::since(&mut folded, 0);
-        outcome.changes.retain(|change| !is_steady_traffic(change));
-        let clauses: Vec<_> = world.faults.present.iter().map(|fault| self.fault_clause(fault)).collect();
-        let faults: Vec<_> = clauses.into_iter().map(|clause| sentence_case(clause) + ".").collect();
-        let caption = outcome.report(folded.run(), self.toy.terms(), &faults.join(" ")).caption;
-        leading_sentences(&self.programs(world).caption(caption))
+        outcome.changes.retain(|change| is_news(change, world.world()));
+        let report = outcome.report(folded.run(), self.toy.terms(), "");
+        let caption = self.programs(world).caption(report.caption);
+        // The newest fault comes first, unless the caption opens with its machine anyway.
+        let opening = caption.split(". ").next().unwrap_or_default().to_lowercase();
+        let newest = world.faults.present.last().filter(|fault| match fault.place {
+            Place::Machine(id) => !opening.contains(&self.program_name(id)),
+            Place::Wire(_) => true,
+        });
+        let fault = newest.map(|fault| sentence_case(self.fault_clause(fault)) + ".").unwrap_or_default();
+        format!("{fault} {}", leading_sentences(&caption, CAPTION_CHARS.saturating_sub(fault.len()))).trim().to_owned()
     }
 }
 
-fn is_steady_traffic(change: &Change) -> bool {
-    matches!(
-        change,
-        Change::Effect(Effect::Stored { .. } | Effect::Read { .. } | Effect::Behind { .. })
-            | Change::Waiting { wait: None, .. }
-    )
+/// A toy's records never stop being written, read and removed.
+fn is_news(change: &Change, world: &World) -> bool {
+    match change {
+        Change::Effect(Effect::Stored { .. } | Effect::Read { .. } | Effect::Behind { .. }) => false,
+        Change::Effect(Effect::Removed { .. } | Effect::Event(_)) | Change::Waiting { wait: None, .. } => false,
+        // Its consumer is down too, and both are one program.
+        Change::Broke(Outage { service: Service::Writing(id), .. }) if world.handler_with(*id).is_some() => {
+            !is_down(world, *id)
+        }
+        _ => true,
+    }
 }
 
-fn leading_sentences(caption: &str) -> String {
+/// The first, and those after it that fit.
+fn leading_sentences(caption: &str, room: usize) -> String {
     let mut kept = String::new();
     for sentence in caption.split_inclusive(". ") {
-        if !kept.is_empty() && kept.len() + sentence.len() > CAPTION_CHARS {
+        if !kept.is_empty() && kept.len() + sentence.len() > room {
             break;
         }
         kept.push_str(sentence);

@@ -110,7 +110,7 @@ impl Game {
         }
     }
 
-    fn program_name(&self, id: Endpoint) -> String {
+    pub(super) fn program_name(&self, id: Endpoint) -> String {
         self.name(face(self.worlds[0].world(), id))
     }
 

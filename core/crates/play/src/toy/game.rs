@@ -159,6 +159,7 @@ impl Game {
     fn end_step(&mut self) {
         self.worlds.iter_mut().for_each(Simulation::run_agenda);
         if self.elapsed_ms % SAMPLE_MS == 0 {
+            self.worlds.iter_mut().for_each(Simulation::retry_dials);
             self.worlds.iter_mut().for_each(Simulation::sample);
         }
         self.progress = self.progress_after(STEP_MS);

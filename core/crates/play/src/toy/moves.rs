@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::faults::{Change, Fault, Place};
 use super::game::{Game, HOLD_MS};
-use super::simulation::remember;
+use super::simulation::{Simulation, remember};
 use super::{Control, ControlKind};
 use crate::ids::Tick;
 
@@ -49,7 +49,7 @@ impl Game {
         self.last_move = Some((name.to_owned(), at));
         (self.demonstration_ms, self.redeployed_ms, self.progress.just_done) = (None, 0, None);
         self.hold.iter_mut().for_each(|(_, left_ms)| *left_ms = 0);
-        self.worlds.iter_mut().for_each(|world| world.begin_move());
+        self.worlds.iter_mut().for_each(Simulation::begin_move);
         self.outcome_caption.take();
     }
 
@@ -80,7 +80,14 @@ impl Game {
                 let script = toy.fill_dials(&control.script, &self.positions);
                 self.worlds.iter_mut().for_each(|world| world.restart_writer(&script));
             }
-            _ => self.run(&control.script, control.world),
+            _ => {
+                let script = toy.fill_dials(&control.script, &self.positions);
+                for (number, world) in self.worlds.iter_mut().enumerate() {
+                    if control.world.is_none_or(|only| only == number) {
+                        world.apply_dial(index, &script);
+                    }
+                }
+            }
         }
     }
 

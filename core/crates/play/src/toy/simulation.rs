@@ -48,6 +48,8 @@ pub(super) struct Simulation {
     pub(super) samples: VecDeque<Sample>,
     /// Lines that follow a `wait`, with their times.
     agenda: VecDeque<(Tick, String)>,
+    /// The lines of each dial that the cluster has refused so far, by the dial's index.
+    refused: Vec<(usize, String)>,
     /// The writer is being restarted with other settings until then.
     restarts_until: Tick,
 }
@@ -68,6 +70,7 @@ impl Simulation {
             quantities: toy.readout.figures.iter().map(|it| Quantity::parse_with_names(&it.quantity, names)).collect(),
             samples: VecDeque::new(),
             agenda: VecDeque::new(),
+            refused: Vec::new(),
             restarts_until: Tick::ZERO,
             cluster,
             window,
@@ -161,6 +164,19 @@ impl Simulation {
         at
     }
 
+    /// A dial stays where it was put, so whatever is refused is tried again until the dial moves on.
+    pub(super) fn apply_dial(&mut self, dial: usize, script: &str) {
+        self.refused.retain(|(other, _)| *other != dial);
+        self.refused.extend(script.lines().map(|line| (dial, line.to_owned())));
+        self.retry_dials();
+    }
+
+    pub(super) fn retry_dials(&mut self) {
+        let mut lines = std::mem::take(&mut self.refused);
+        lines.retain(|(_, line)| !self.execute(line, None));
+        self.refused = lines;
+    }
+
     /// It replaces a restart that is still under way.
     pub(super) fn restart_writer(&mut self, script: &str) {
         self.agenda.clear();
@@ -207,8 +223,8 @@ impl Simulation {
         self.note_faults();
     }
 
-    /// Does nothing with a line that the engine would refuse. `typed_key` replaces the key of a record.
-    pub(super) fn execute(&mut self, line: &str, typed_key: Option<&str>) {
+    /// Returns false, and does nothing, if the engine would refuse the line. `typed_key` replaces the key of a record.
+    pub(super) fn execute(&mut self, line: &str, typed_key: Option<&str>) -> bool {
         let parsed = self.cluster.script().parse_insertion(self.world().names(), line);
         let mut commands: Vec<Command> = parsed.script.commands().cloned().collect();
         for command in &mut commands {
@@ -217,13 +233,14 @@ impl Simulation {
             }
         }
         if !parsed.problems.is_empty() || try_first_step(self.world(), &commands).is_err() {
-            return;
+            return false;
         }
         let mut head = self.cluster.edit();
         let now = head.run.now();
         head.run.insert(head.script, &commands);
         play(&mut head, now, &mut self.stretch, &mut self.window);
         self.catch_up();
+        true
     }
 
     pub(super) fn sample(&mut self) {

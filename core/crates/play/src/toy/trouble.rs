@@ -48,6 +48,7 @@ pub(super) struct PresentFault {
 pub(super) struct Faults {
     /// The machines that the learner has cut off. Their peers may have no links left either.
     pub(super) cut_off: Vec<Endpoint>,
+    /// Oldest first.
     pub(super) present: Vec<PresentFault>,
     /// Each with the time when it was mended.
     mended: Vec<(FaultKind, Tick)>,
@@ -77,6 +78,7 @@ impl Faults {
             self.mended.push((fault.kind, now));
             self.last_amiss = now;
         }
+        present.sort_by_key(|fault| self.present.iter().position(|old| old == fault).unwrap_or(usize::MAX));
         self.present = present;
         if !self.mended.is_empty() && is_amiss(world) {
             self.last_amiss = now;
