@@ -16,6 +16,8 @@ pub struct ToyFrame {
     pub caption: String,
     /// The clock is standing still.
     pub is_holding: bool,
+    /// The controls that haven't appeared yet, by their indexes.
+    pub hidden_controls: Vec<usize>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -51,7 +53,14 @@ impl Game {
     #[must_use]
     pub fn frame(&self) -> ToyFrame {
         let worlds = self.worlds.iter().enumerate().map(|(index, world)| self.world_frame(index, world)).collect();
-        ToyFrame { now: self.worlds[0].now(), worlds, caption: self.caption(), is_holding: self.holding().is_some() }
+        let hidden_controls = (0..self.toy.controls.len()).filter(|index| !self.progress.shown[*index]).collect();
+        ToyFrame {
+            now: self.worlds[0].now(),
+            worlds,
+            caption: self.caption(),
+            is_holding: self.holding().is_some(),
+            hidden_controls,
+        }
     }
 
     /// Of the first world.

@@ -193,6 +193,8 @@ pub enum Site {
     Link,
     /// Whichever broker leads.
     Leader,
+    /// The first broker that doesn't.
+    Follower,
     Broker(u8),
 }
 

@@ -74,7 +74,7 @@ pub(super) fn dial(Dial { label, site, values, position, is_hidden, acts_on_rele
 fn tone(site: Site) -> &'static str {
     match site {
         Site::Writer => "cv-producer",
-        Site::Logs | Site::Leader | Site::Broker(_) => "cv-leading",
+        Site::Logs | Site::Leader | Site::Follower | Site::Broker(_) => "cv-leading",
         Site::Readers => "cv-consumer",
         Site::Link => "high-watermark",
     }

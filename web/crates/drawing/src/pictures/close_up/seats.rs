@@ -35,10 +35,10 @@ impl Drawing {
         });
         let x = (host.center().x - all.width / 2.0).min(area.right() - all.width).max(area.x);
         let (by, all) = (Point { x: x - all.x, y: 0.0 }, Bounds { x, ..all });
-        if !host.contains(all.center()) {
-            self.shapes.insert(0, controls::tether(seats[0].0, site, host, all));
-        }
         for (index, seat) in seats {
+            if !host.contains(all.center()) {
+                self.shapes.insert(0, controls::tether((index, seat.moved(by)), site, host, all));
+            }
             self.add_seat(index, seat.moved(by));
         }
     }
@@ -47,6 +47,11 @@ impl Drawing {
     pub(super) fn add_seats_beside(&mut self, site: Site, host: Bounds, right: f64) {
         let (x, y) = (host.right() + SEAT_GAP, host.center().y - f64::from(controls::LINE) / 2.0);
         self.add_seats(site, rect(x, y, right - x, 0.0), host);
+    }
+
+    /// For a shape that only holds a site's controls.
+    pub(super) fn seat_key(&self, site: Site) -> Option<String> {
+        self.toy.as_ref()?.controls.iter().position(|control| control.on == site).map(controls::tether_key)
     }
 
     /// Controls whose site isn't in this picture go under it.

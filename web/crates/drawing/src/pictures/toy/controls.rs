@@ -86,19 +86,24 @@ pub(crate) fn is_cramped(control: &Control, seat: Bounds) -> bool {
     sizes(control).iter().all(|size| f64::from(size.width) > seat.width + GAP)
 }
 
-/// A line from a machine to the middle of a row of its controls, and along the row. `index` is the first control's.
-pub(crate) fn tether(index: usize, site: Site, host: Bounds, row: Bounds) -> Shape {
+/// The key of what ties a control to its machine. That is left out until the control appears.
+pub(crate) fn tether_key(index: usize) -> String {
+    format!("control-line/{index}")
+}
+
+/// A line from a machine to the middle of a row of controls, and along the row to one of them.
+pub(crate) fn tether((index, seat): (usize, Bounds), site: Site, host: Bounds, row: Bounds) -> Shape {
     const INSET: f64 = 16.0;
     let class = match site {
         Site::Writer | Site::Link => "cv-producer",
         Site::Readers => "cv-consumer",
-        Site::Logs | Site::Leader | Site::Broker(_) => "cv-leading",
+        Site::Logs | Site::Leader | Site::Follower | Site::Broker(_) => "cv-leading",
     };
-    let (shape, y) = (Shape::new(format!("control-line/{index}"), Point::default(), class), row.center().y);
+    let (shape, y) = (Shape::new(tether_key(index), Point::default(), class), row.center().y);
     if (host.y..host.bottom()).contains(&y) {
-        return shape.path(Path::at(host.center().x, y).horizontal_to(row.center().x), "wire-line");
+        return shape.path(Path::at(host.center().x, y).horizontal_to(seat.center().x), "wire-line");
     }
     let x = row.center().x.min(host.right() - INSET).max(host.x + INSET);
-    let along = Path::at(x.min(row.x + INSET), y).horizontal_to(x.max(row.right() - INSET));
-    shape.path(along.move_to(x, y).vertical_to(if y < host.y { host.y } else { host.bottom() }), "wire-line")
+    let start = Path::at(x, if y < host.y { host.y } else { host.bottom() });
+    shape.path(start.vertical_to(y).horizontal_to(seat.center().x), "wire-line")
 }

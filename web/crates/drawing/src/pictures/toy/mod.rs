@@ -87,6 +87,7 @@ pub struct ToyPicture {
     fit: Option<Fit>,
     /// What the stages show.
     frames: Vec<Frame>,
+    hidden_controls: Vec<usize>,
 }
 
 impl ToyPicture {
@@ -101,6 +102,7 @@ impl ToyPicture {
             plans: Plan::all(frame, size),
             fit: None,
             frames: Vec::new(),
+            hidden_controls: Vec::new(),
         };
         picture.update(toy, frame, close_up);
         picture
@@ -139,14 +141,21 @@ impl ToyPicture {
         for stage in &self.stages {
             self.slots.extend(stage.slots.iter().map(|(slot, bounds)| (*slot, stage.place(*bounds))));
         }
+        let row = areas.controls.iter().map(|(_, seat)| *seat).reduce(Bounds::union).unwrap_or_default();
         for (index, seat) in areas.controls {
-            self.hang(toy, index, seat);
+            self.hang(toy, (index, seat), row);
         }
+        for key in frame.hidden_controls.iter().copied().map(controls::tether_key) {
+            for shapes in self.stages.iter_mut().map(|stage| &mut stage.shapes).chain([&mut self.readout]) {
+                shapes.retain(|shape| shape.key != key.as_str());
+            }
+        }
+        self.hidden_controls.clone_from(&frame.hidden_controls);
         Some(has_changed)
     }
 
     /// Puts a control above the first world, with a line to the client that it changes.
-    fn hang(&mut self, toy: &Toy, index: usize, seat: Bounds) {
+    fn hang(&mut self, toy: &Toy, (index, seat): (usize, Bounds), row: Bounds) {
         let site = toy.controls[index].on;
         let is_host = |slot: &Slot| match slot {
             Slot::Machine(Endpoint::Producer(_), _) => site == Site::Writer,
@@ -154,7 +163,7 @@ impl ToyPicture {
             _ => false,
         };
         if let Some((_, host)) = self.slots.iter().find(|(slot, _)| is_host(slot)) {
-            self.readout.push(controls::tether(index, site, *host, seat));
+            self.readout.push(controls::tether((index, seat), site, *host, row));
         }
         self.slots.push((Slot::Control(index), seat));
     }
@@ -172,7 +181,8 @@ impl ToyPicture {
             stage::seat_controls(toy, &is_own, frame, plan.has_flanks);
         }
         let areas = &areas.stages[..];
-        if frames == self.frames && self.stages.iter().map(|it| &it.area).eq(areas) {
+        let has_same_controls = frame.hidden_controls == self.hidden_controls;
+        if frames == self.frames && has_same_controls && self.stages.iter().map(|it| &it.area).eq(areas) {
             return Some(false);
         }
         let layouts = self.lay_out(toy, &frames, areas, plan);

@@ -55,6 +55,8 @@ pub(super) fn seat_controls(toy: &Toy, is_own: &dyn Fn(usize, &Control) -> bool,
     let is_replicated = frame.tapes.len() > 1 && !frame.has_lanes();
     // A leader that is down keeps its control until another has been elected.
     let believed = frame.tapes.iter().filter_map(|tape| tape.standing.as_ref()?.belief).max_by_key(|it| it.epoch);
+    let leader = believed.map(|belief| Host::from(belief.leader));
+    let follower = frame.tapes.iter().map(host_of).find(|host| Some(host) != leader.as_ref());
     for (index, control) in toy.controls.iter().enumerate().filter(|(index, control)| is_own(*index, control)) {
         let host = match control.on {
             Site::Writer => writer.clone(),
@@ -62,7 +64,8 @@ pub(super) fn seat_controls(toy: &Toy, is_own: &dyn Fn(usize, &Control) -> bool,
             Site::Link if has_flanks => continue,
             Site::Logs if is_replicated => None,
             Site::Logs | Site::Link => last.clone(),
-            Site::Leader => believed.map(|belief| belief.leader.into()),
+            Site::Leader => leader.clone(),
+            Site::Follower => follower.clone(),
             Site::Broker(id) => Some(BrokerId(id).into()),
         };
         frame.picture.add(host.unwrap_or(Host::Bottom), Instrument::Control { index, sizes: controls::sizes(control) });
@@ -130,7 +133,7 @@ impl Stage {
             let points = own.flat_map(|(_, route)| (0..=40_u8).map(move |step| route.at(f64::from(step) / 40.0)));
             let to = points.min_by(|a, b| (a.y - from.y).abs().total_cmp(&(b.y - from.y).abs()));
             let line = Path::at(from.x, from.y).horizontal_to(to.map_or(broker.bounds.x, |to| to.x));
-            let shape = Shape::new(format!("control-line/{index}"), Point::default(), "high-watermark");
+            let shape = Shape::new(controls::tether_key(index), Point::default(), "high-watermark");
             self.shapes.insert(0, shape.behind().path(line, "tone-line"));
             self.slots.push((Slot::Control(index), place));
         }

@@ -20,8 +20,8 @@ pub(super) fn add_wires(drawing: &mut Drawing, fences: &Fences, layout: &Layout)
     // Where they share the trunk, a wire that is in use lies on top.
     programs.sort_by_key(|(program, _)| wire_class(program, "").is_empty());
     for (program, area) in programs {
-        let from = point(area.x + layout.trunk_x - layout.programs[0].x, area.bottom() + layout.seats.height);
-        let y = from.y.midpoint(layout.output.y) + 1.0;
+        let from = point(area.x + layout.trunk_x - layout.programs[0].x, area.bottom());
+        let y = layout.seats.bottom().midpoint(layout.output.y) + 1.0;
         let has_offsets = program.is_transactional && !fences.transactions.is_empty() && !layout.is_group_folded;
         for (name, is_offset) in [("offsets", true), ("records", false)].into_iter().skip(usize::from(!has_offsets)) {
             let to = layout.entrance(is_offset);
