@@ -131,7 +131,14 @@ fn add_seats(drawing: &mut Drawing, places: &Places<'_>, bottom: f64) -> f64 {
 /// Each machine's box, and the bottom of the columns.
 fn place<'a>(zones: &'a Zones, drawing: &Drawing, pitch: f64, spacing: &Spacing) -> (Places<'a>, f64) {
     let (mut places, mut top) = (Vec::new(), spacing.margin + spacing.heading);
-    for (level, height) in [spacing.producer, spacing.tail + 39.0, spacing.tail + 25.0].into_iter().enumerate() {
+    // Brokers stay level if one has a toy's control, so that no wire runs under it.
+    let mut seat = 0.0_f64;
+    for resident in zones.zones.iter().flat_map(|zone| &zone.residents) {
+        if let Endpoint::Broker(id) = resident.id {
+            seat = seat.max(drawing.seat_height(Site::Broker(id.0), pitch));
+        }
+    }
+    for (level, height) in [spacing.producer, spacing.tail + 39.0 + seat, spacing.tail + 25.0].into_iter().enumerate() {
         let mut bottom = top;
         for (column, zone) in zones.zones.iter().enumerate() {
             let here: Vec<_> = zone.residents.iter().filter(|it| rank(it.id) == level).collect();
@@ -142,12 +149,6 @@ fn place<'a>(zones: &'a Zones, drawing: &Drawing, pitch: f64, spacing: &Spacing)
             let left = MARGIN + column as f64 * pitch + (pitch - GAP - step * abreast as f64) / 2.0 + 2.0;
             for (index, resident) in here.into_iter().enumerate() {
                 let y = top + (index / abreast) as f64 * (height + 2.0 * GAP);
-                let seat = if let Endpoint::Broker(id) = resident.id {
-                    drawing.seat_height(Site::Broker(id.0), step)
-                } else {
-                    0.0
-                };
-                let height = height + seat;
                 places.push((resident, rect(left + (index % abreast) as f64 * step, y, step - 4.0, height)));
                 bottom = bottom.max(y + height);
             }
