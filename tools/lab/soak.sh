@@ -26,7 +26,7 @@
 #   --second-opinion  plays a random design's exported settings at full size instead, and compares its verdicts
 #   --features        plays runs with share groups, tiered storage and reads from followers instead
 #   --what-ifs        takes every action at every main stop of the lessons instead, or sequences of two to five
-#   --rounds          plays and draws 200 seeds of each round by hand instead, and every answer for 10 of them
+#   --rounds          plays 200 seeds of each round by hand instead, and compares their pictures with their verdicts
 #   --toys            plays pairs and triples of moves in each toy instead, wins from there, and prints what it said
 #   --every N         only plays every Nth of those cases
 #   --memory          plays scripts at the documented limits in 2 GB instead

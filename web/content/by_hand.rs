@@ -7,14 +7,14 @@ use kafka_lab_parts::round::{Answer, Board, LogEntry};
 
 pub(super) const PICTURE: &str = "What you know";
 pub(super) const ANSWER: &str = "Your answer";
-pub(super) const ROUTINE: &str = "Kafka answers the routine calls…";
+pub(super) const ROUTINE: &str = "Kafka makes the routine decisions for you…";
 pub(super) const LEFT: &str = "\u{2190} Left";
 pub(super) const RIGHT: &str = "Right \u{2192}";
 
 pub const YOU: &str = "You";
 pub const SHOW_ME: &str = "Show me";
 pub const SKIP: &str = "Skip to the result";
-pub const PLAYING: &str = "The cluster goes on with your answer…";
+pub const PLAYING: &str = "Watch what your answer leads to…";
 pub const TRY_AGAIN: &str = "Try again";
 pub const NEXT: &str = "Next decision";
 pub const TO_WHY: &str = "One last question";
@@ -24,7 +24,7 @@ pub const WHY: &str = "Why?";
 pub const PICK_REASON: &str = "Pick one of the three reasons.";
 pub const RIGHT_REASON: &str = "That's the reason.";
 pub const MYTH: &str = "That's a myth.";
-pub const MYTH_RUN: &str = "This run puts the myth to the test…";
+pub const MYTH_RUN: &str = "Watch what Kafka really does…";
 pub const WRONG_REASON: &str = "That's not it.";
 pub const AGAIN: &str = "Again, with new decisions";
 pub const EXAMPLES: &str = "Your decisions by hand";
@@ -40,45 +40,55 @@ pub fn position(index: usize, total: usize) -> String {
 pub fn result(misses: usize) -> String {
     match misses {
         0 => "You passed this round, with every answer right the first time.".to_owned(),
-        _ => format!("You needed {}. To pass, play a round without any.", count(misses, "correction")),
+        _ => format!("You needed {}. A round only counts as passed if you need none.", count(misses, "correction")),
     }
 }
 
-/// Who the learner is, and what they do.
+/// Who the learner is, what they do, and what would count as harm.
 pub fn task(board: &Board) -> String {
     let name = &board.machine;
     match board.question() {
         Question::HighWatermark { .. } => {
-            "You are the leader. Drag the high watermark as far as it can safely go.".into()
+            "You are the leader. Drag the high watermark as far as you can, but only past records that would survive your \
+             crash.".into()
         }
         Question::ChooseLeader { .. } => {
-            "You are the controller, and the leader has gone silent. Who leads now?".into()
+            "You are the controller, and the leader is silent. Elect a live broker that has every committed record, if \
+             there is one.".into()
         }
         Question::HandleWrite { .. } => {
-            format!("You are the leader. What do you tell {} about this write?", peer(board))
+            "You are the leader. Acknowledge this write as soon as it has what its acks setting asks for. Refuse it if \
+             the ISR is too small."
+                .into()
         }
-        Question::KeepRecord { .. } => "You are the cleaner. Strike out every record that can go.".into(),
+        Question::KeepRecord { .. } => {
+            "You are the cleaner. Strike out every value that a later record replaces, and every tombstone that has \
+             expired."
+                .into()
+        }
         Question::TruncateTo { .. } => {
-            format!("You are {name}, and you have a new leader. Drag the cut to where your log has to end.")
+            format!("You are {name}. Cut off what you know your new leader lacks, but don't risk an acknowledged record.")
         }
         Question::AssignPartitions { members, .. } => {
             let newcomer = members.iter().zip(&board.peers).find(|(member, _)| member.owned.is_empty());
             let news = newcomer.map_or("a member has left".to_owned(), |(_, it)| format!("{it} has joined"));
-            format!("You lead the group, and {news}. Make the shares even, with as few moves as you can.")
+            format!("You lead the group, and {news}. Share out all the partitions evenly, and move as few as you can.")
         }
-        _ => format!("You are the broker, and a batch has arrived from {}. What do you do with it?", peer(board)),
+        _ => "You are the broker. Store a new order, even if it looks like an earlier one. Acknowledge a retry, and \
+              refuse a zombie."
+            .into(),
     }
 }
 
 pub(super) fn caption(board: &Board) -> &'static str {
     match board.part() {
         Part::HighWatermark => "Each fetch tells you how far a follower has copied.",
-        Part::ChooseLeader => "You hear heartbeats and keep the ISR, but see no logs.",
+        Part::ChooseLeader => "You know who is alive and who is in the ISR, but you can't see their logs.",
         Part::HandleWrite => "An acknowledgement is a promise to keep the write.",
-        Part::KeepRecord => "These are the closed files. Tap a record to remove it.",
-        Part::TruncateTo => "You can't see the leader's log until you have cut.",
+        Part::KeepRecord => "These are the closed segments. Tap a record to remove it.",
+        Part::TruncateTo => "You can't see the leader's log. Drag the cut to where yours should end.",
         Part::AssignPartitions => "Tap a number in a member's row to give it that partition.",
-        _ => "Both numbers are about this producer's id.",
+        _ => "Compare this batch with the latest one that you stored for its producer id.",
     }
 }
 
@@ -115,7 +125,7 @@ pub fn action(board: &Board, answer: &Answer) -> String {
         Question::AssignPartitions { .. } => format!("move {}", count(changed(), "partition")),
         _ => match number {
             0 => "store the batch",
-            1 => "acknowledge it as a repeat",
+            1 => "acknowledge it as a retry",
             _ => "refuse the batch",
         }
         .to_owned(),
@@ -145,18 +155,33 @@ pub fn code_differs(board: &Board, answer: &Answer) -> String {
 /// What the part's judge has found in a run without harm, and what Kafka would have done.
 pub fn harmless(board: &Board, answer: &Answer) -> String {
     let kept = match board.part() {
-        Part::HighWatermark => "No committed record was lost, and none was held back.",
-        Part::ChooseLeader => "No acknowledged record was lost, and no safe leader was kept waiting.",
-        Part::HandleWrite => "No promise was broken, and nobody waited for nothing.",
-        Part::KeepRecord => "Readers get each key's latest state, and no replaced value is left.",
-        Part::TruncateTo => "No acknowledged record was lost, and your log isn't stuck.",
-        Part::AssignPartitions => "The shares are even, and no partition paused needlessly.",
-        _ => "Every acknowledged record is stored once, and no zombie wrote.",
+        Part::HighWatermark => "You committed every record that the whole ISR had, and no committed record was lost.",
+        Part::ChooseLeader => {
+            "No acknowledged record was lost, and the partition had a leader whenever a safe one was up."
+        }
+        Part::HandleWrite => "No acknowledged record was lost, and no write was refused or kept waiting without need.",
+        Part::KeepRecord => "Only replaced values and expired tombstones were removed, and none of those is left.",
+        Part::TruncateTo => "No acknowledged record was lost, and your log didn't get stuck behind the leader's.",
+        Part::AssignPartitions => "The shares are even. Only the partitions that had to move were briefly unread.",
+        _ => harmless_batch(board, answer),
     };
     match board.kafka_answer() {
         kafka if kafka == *answer => format!("{kept} Kafka does the same."),
-        _ if board.part() == Part::AssignPartitions => format!("{kept} Kafka would have moved other partitions."),
+        _ if board.part() == Part::AssignPartitions => format!("{kept} Kafka would share them out differently."),
         kafka => format!("{kept} Kafka would {}.", action(board, &kafka)),
+    }
+}
+
+fn harmless_batch(board: &Board, answer: &Answer) -> &'static str {
+    let looks_alike = |new: &LogEntry| board.log.iter().any(|old| (&old.key, &old.value) == (&new.key, &new.value));
+    match answer.0[0] {
+        _ if *answer != board.kafka_answer() => "Every acknowledged record is stored once.",
+        0 if board.written.as_ref().is_some_and(looks_alike) => {
+            "The batch had the next sequence number, so the customer ordered the same thing twice."
+        }
+        0 => "The batch had the next sequence number, so it was a new order.",
+        1 => "You had already stored that sequence number, so the batch was a retry.",
+        _ => "The batch had an old epoch, so it came from a producer that has been replaced.",
     }
 }
 
@@ -205,9 +230,9 @@ fn facts(board: &Board, question: &Question) -> String {
         }
         Question::KeepRecord { offset, is_tombstone: true, delete_horizon_ms, now_ms, .. } => {
             let state = match delete_horizon_ms.map(|horizon| now_ms - horizon) {
-                None => "hasn't been cleaned before".to_owned(),
-                Some(ms @ 0..) => format!("passed its horizon {} ago", duration(ms)),
-                Some(ms) => format!("reaches its horizon in {}", duration(-ms)),
+                None => "is new, so it hasn't expired".to_owned(),
+                Some(ms @ 0..) => format!("expired {} ago", duration(ms)),
+                Some(ms) => format!("expires in {}", duration(-ms)),
             };
             format!("The tombstone at offset {offset} {state}. ")
         }
@@ -228,7 +253,9 @@ fn facts(board: &Board, question: &Question) -> String {
         Question::CheckBatch { epoch, first_sequence, producer, .. } => {
             let latest = producer.as_ref().and_then(|it| Some((it.epoch, it.recent.last()?.1)));
             let latest = latest.map_or("none".to_owned(), |(epoch, last)| format!("epoch {epoch} and sequence {last}"));
-            format!("The batch, {written}, has epoch {epoch} and sequence {first_sequence}. Your latest had {latest}.")
+            format!(
+                "The batch, {written}, has epoch {epoch} and sequence {first_sequence}. Your latest from its producer id had {latest}."
+            )
         }
         _ => String::new(),
     }

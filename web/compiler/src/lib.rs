@@ -20,6 +20,7 @@ mod noun;
 pub mod pacing;
 pub mod picture;
 pub mod review;
+pub mod ruling;
 pub mod search;
 pub mod shop;
 mod sources;

@@ -22,6 +22,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::model::BeatText;
 use crate::pacing::beat::Beat;
+use crate::ruling::Ruling;
 
 /// The ways to draw a world.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -133,6 +134,9 @@ pub struct PictureText {
     /// What an experiment has done to each client, by the end of `moments`.
     #[serde(skip)]
     pub marks: Vec<(Endpoint, String)>,
+    /// What a judge has found by the end of `moments`, in a round or on opening day.
+    #[serde(skip)]
+    pub ruling: Option<Ruling>,
     /// The scene's.
     pub cast: Cast,
 }

@@ -4,12 +4,13 @@ use std::sync::Arc;
 
 use kafka_lab_content::shop::{Chapter, OpeningDay};
 use kafka_lab_model::seam::Part;
-use kafka_lab_parts::attack::ensemble::{Ensemble, Judgement};
+use kafka_lab_parts::attack::ensemble::{Ensemble, Harm, Judgement};
 use kafka_lab_parts::round::{Answer, has_round, with_names};
 use kafka_lab_parts::{describe, naive_version};
 
 use super::{assert_played_whole, finish, first_levels, parts_file};
 use crate::content_tests::file;
+use crate::round_tests::harm::{answers_near_kafkas, harm_marks};
 use crate::stage_tests::assert_clip_fits;
 use page_day::clips::clip;
 use page_day::state::{Act, Judged};
@@ -98,6 +99,7 @@ fn the_day_can_be_passed_by_hand_and_a_harmful_decision_is_blamed() {
     for chapter in chapters() {
         let judged = Judged::new(&chapter, judge(&chapter, &lineup));
         [Act::Before, Act::After].into_iter().for_each(|act| _ = assert_clip_fits(&clip(&chapter, &judged, act)));
+        assert_eq!(harm_marks(&clip(&chapter, &judged, Act::After)), [""; 0], "{}", chapter.time);
         let Some(stop) = judged.stop.filter(|stop| has_round(stop.board.part())) else { continue };
         crate::round_tests::assert_board_fits(&stop.board);
         let play = |answer: &Answer| {
@@ -105,11 +107,23 @@ fn the_day_can_be_passed_by_hand_and_a_harmful_decision_is_blamed() {
             let mut ensemble = Ensemble::with_hand(&script, &chapter.tested_parts(), &code, Some(Arc::new(hand)));
             finish(|| ensemble.step())
         };
-        let right = stop.board.kafka_answer();
-        assert!(play(&right).harm.is_none(), "{}", chapter.time);
-        let others = stop.board.fields()[0].clone().map(|first| Answer([&[first], &right.0[1..]].concat()));
-        let failures = Vec::from_iter(others.map(|answer| play(&answer)).filter(|it| it.harm.is_some()));
-        assert!(!failures.is_empty() && failures.iter().all(|it| it.blamed == [stop.board.part()]), "{}", chapter.time);
+        let (part, mut failures) = (stop.board.part(), 0);
+        // An assignment has two dozen near misses.
+        for answer in
+            answers_near_kafkas(&stop.board).iter().take(if part == Part::AssignPartitions { 3 } else { usize::MAX })
+        {
+            let judgement = play(answer);
+            let (is_harmful, context) = (judgement.harm.is_some(), format!("{} {answer:?}", chapter.time));
+            assert!(!is_harmful || *answer != stop.board.kafka_answer(), "{context}");
+            assert_eq!(judgement.blamed, if is_harmful { vec![part] } else { Vec::new() }, "{context}");
+            let in_a_round = Harm::of_promise(&judgement.run, part);
+            assert_eq!(in_a_round.is_some(), is_harmful, "{context}");
+            let clip = clip(&chapter, &Judged::new(&chapter, judgement), Act::After);
+            assert_clip_fits(&clip);
+            assert_eq!(harm_marks(&clip).is_empty(), !is_harmful, "{context}");
+            failures += usize::from(is_harmful);
+        }
+        assert!(failures > 0, "{}", chapter.time);
         decided.push(stop.board.part());
     }
     decided.sort();

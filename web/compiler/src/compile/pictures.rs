@@ -200,6 +200,7 @@ impl Table {
             question: None,
             cast: base.cast.clone(),
             marks: Vec::new(),
+            ruling: None,
             view: self.view.unwrap_or(base.view),
             subjects: self.subject.clone().unwrap_or_else(|| base.subjects.clone()),
             ideas: self.shows.clone().unwrap_or_else(|| base.ideas.clone()),

@@ -23,5 +23,6 @@ pub fn clip(chapter: &Chapter, Judged { judgement, stop }: &Judged, act: Act) ->
         |(mark, text): (&str, &str)| Some((run.moment_of_mark(mark).filter(|at| *at < end)?, text.to_owned()));
     let captions = chapter.script.captions().filter_map(caption).collect();
     let picture = PictureText { cast: cast(&chapter.topic), ..chapter.picture(start) };
-    Clip { picture, run, moments, captions }
+    let clip = Clip { picture, run, moments, captions };
+    if act == Act::Before && stop.is_some() { clip } else { clip.judged(judgement.harm.as_ref()) }
 }

@@ -2,6 +2,7 @@
 
 use super::Probes;
 use crate::Code;
+use kafka_lab_model::ids::Endpoint;
 use kafka_lab_model::seam::SharedRules;
 use kafka_lab_sim::command::Script;
 use kafka_lab_sim::timeline::{Moment, Run};
@@ -72,11 +73,30 @@ pub(crate) struct Violation {
     pub moment: Moment,
     /// The call to blame. By default, it is the last one before the harm that differs from Kafka's.
     pub decision: Option<Arc<Decision>>,
+    /// `None` if a picture shows the harm by itself, as it does a lost record.
+    pub mark: Option<HarmMark>,
+}
+
+/// A harm in a few words, for the machine that it is drawn on.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct HarmMark {
+    pub at: Endpoint,
+    pub text: String,
+}
+
+impl HarmMark {
+    pub(crate) fn new(at: impl Into<Endpoint>, text: impl Into<String>) -> Self {
+        HarmMark { at: at.into(), text: text.into() }
+    }
 }
 
 impl Violation {
     pub(crate) fn new(promise: usize, harm: impl Into<String>, moment: Moment) -> Self {
-        Violation { promise, harm: harm.into(), moment, decision: None }
+        Violation { promise, harm: harm.into(), moment, decision: None, mark: None }
+    }
+
+    pub(crate) fn marked(self, at: impl Into<Endpoint>, text: impl Into<String>) -> Self {
+        Violation { mark: Some(HarmMark::new(at, text)), ..self }
     }
 }
 

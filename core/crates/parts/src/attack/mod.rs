@@ -21,6 +21,7 @@ mod tests;
 mod trial;
 mod verdict;
 
+pub use judge::HarmMark;
 pub(crate) use judge::{Case, Judge, Search, SearchStep, Violation};
 pub(crate) use probe::Probes;
 pub(crate) use random::Random;
@@ -221,5 +222,7 @@ fn violations_in(judge: &dyn Judge, run: &Run) -> Vec<Violation> {
     let Some(decision) = run.end().failed_decision() else { return judge.check(run) };
     let error = decision.answer.clone().err().filter(|error| error.kind == ErrorKind::Impossible);
     let (promise, moment) = (judge.promises().len(), decision.moment);
-    Vec::from_iter(error.map(|error| Violation { promise, harm: error.message, moment, decision: Some(decision) }))
+    Vec::from_iter(
+        error.map(|error| Violation { decision: Some(decision), ..Violation::new(promise, error.message, moment) }),
+    )
 }

@@ -40,7 +40,7 @@ pub struct Refutation {
 }
 
 impl Refutation {
-    pub(super) fn new(run: Run, Violation { promise, harm, moment, decision }: Violation) -> Self {
+    pub(super) fn new(run: Run, Violation { promise, harm, moment, decision, .. }: Violation) -> Self {
         let is_to_blame = |decision: &Arc<Decision>| decision.moment <= moment && decision.differs();
         let decision = decision.or_else(|| run.end().decisions().into_iter().rfind(is_to_blame));
         let latest_start = decision.as_ref().map_or(moment, |decision| decision.moment);

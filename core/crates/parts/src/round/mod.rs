@@ -26,12 +26,14 @@ use situations::Situation;
 /// Stops a run that an answer keeps busy.
 const EVENTS_MAX: usize = 20_000;
 
-const CLIENTS: [(&str, &str); 14] = [
+const CLIENTS: [(&str, &str); 16] = [
     ("p1", "checkout"),
     ("p2", "kiosk"),
     ("p3", "billing 1"),
     ("p4", "billing 2"),
     ("p5", "pricing"),
+    ("p6", "checkout"),
+    ("p7", "checkout"),
     ("c1", "packing 1"),
     ("c2", "packing 2"),
     ("c3", "packing 3"),
@@ -42,6 +44,9 @@ const CLIENTS: [(&str, &str); 14] = [
     ("g1", "packing"),
     ("k1", "controller"),
 ];
+
+/// Checkout's other producers. A picture only shows one for all three.
+pub const EXTRA_PRODUCERS: [&str; 2] = ["p6", "p7"];
 
 /// Whether the part's decisions can be made by hand.
 #[must_use]

@@ -83,6 +83,30 @@ fn a_cut_that_keeps_more_than_kafkas_does_harm() {
 }
 
 #[test]
+fn keeping_an_expired_tombstone_does_harm_however_long_ago_it_expired() {
+    let mut overdue_days = BTreeSet::new();
+    for turn in (0..6).flat_map(|seed| draw(Part::KeepRecord, seed)) {
+        for (field, question) in turn.stop.board.questions.iter().enumerate() {
+            if let Question::KeepRecord { is_tombstone: true, delete_horizon_ms: Some(horizon), now_ms, .. } = question
+            {
+                let mut answer = turn.stop.board.kafka_answer();
+                answer.0[field] = 0;
+                assert!(turn.play(&answer).harm.unwrap().text.contains("although it expired"));
+                overdue_days.insert((now_ms - horizon) / 86_400_000);
+            }
+        }
+    }
+    assert_eq!(overdue_days, [1, 3, 8].into());
+}
+
+#[test]
+fn a_second_order_that_is_taken_for_a_retry_is_told_apart_from_the_first() {
+    let turn = &draw(Part::CheckBatch, 7)[0];
+    let harm = turn.play(&Answer(vec![1])).harm.unwrap().text;
+    assert!(harm.ends_with("But the log only has the earlier one."), "{harm}");
+}
+
+#[test]
 fn seeds_bring_new_decisions() {
     for part in parts() {
         let openings = |seed| draw(part, seed).iter().map(|turn| turn.opening().to_owned()).collect::<Vec<_>>();
@@ -162,7 +186,7 @@ fn shows_harm(stop: &Stop, run: &Run) -> bool {
                 let (is_kept, overdue) =
                     (kept.iter().any(|it| it.0 == *offset), delete_horizon_ms.map(|it| now_ms - it));
                 match (offset == latest_offset, &entry.value) {
-                    (true, None) if overdue > Some(0) => is_kept && overdue > Some(7 * 86_400_000),
+                    (true, None) if overdue > Some(0) => is_kept,
                     (is_latest, _) => is_kept != is_latest,
                 }
             })

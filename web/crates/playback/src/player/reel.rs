@@ -72,6 +72,9 @@ impl Source {
                 }
                 frame.picture.add(Host::Node(*client), Instrument::Note { text: harm.clone(), tone: Tone::Danger });
             }
+            if let Some(ruling) = &picture.ruling {
+                ruling.apply(&mut frame, moment.0 >= picture.moments.end);
+            }
             frame.picture.cast = picture.cast.for_run(&self.run);
             frame.caption = frame.picture.cast.sentence(frame.caption);
             frame

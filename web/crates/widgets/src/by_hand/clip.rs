@@ -3,9 +3,13 @@
 use std::ops::Range;
 use std::sync::Arc;
 
+use kafka_lab_analysis::summary::Summarizer;
 use kafka_lab_content::picture::{Pacing, PictureText};
+use kafka_lab_content::ruling::Ruling;
 use kafka_lab_model::ids::Endpoint;
-use kafka_lab_parts::round::{Answer, Board, Outcome, Stop};
+use kafka_lab_parts::attack::HarmMark;
+use kafka_lab_parts::attack::ensemble::Harm;
+use kafka_lab_parts::round::{Answer, Board, EXTRA_PRODUCERS, Outcome, Stop};
 use kafka_lab_picture::frame::{Frame, Terms, describe};
 use kafka_lab_picture::ideas::{Illustrate, illustrate};
 use kafka_lab_sim::event::{EventKind, ProcessEvent};
@@ -84,7 +88,36 @@ impl Clip {
             _ => None,
         });
         let captions = [(start, chosen)].into_iter().chain(crash).collect();
-        Clip { run, picture: PictureText { step_start: start, ..picture.clone() }, moments: start..end, captions }
+        let mut picture = PictureText { step_start: start, ..picture.clone() };
+        picture.ideas.push(format!("hide {}", EXTRA_PRODUCERS.join(" ")));
+        // The metadata log would take the producers' place above the brokers, where the steps and the part have them.
+        picture.ideas.insert(0, "without metadata-tape metadata-log".to_owned());
+        Clip { run, picture, moments: start..end, captions }.judged(outcome.harm.as_ref())
+    }
+
+    /// Makes its picture agree with the judge. It must end at the harm, if there is one.
+    #[must_use]
+    pub fn judged(mut self, harm: Option<&Harm>) -> Clip {
+        let picture = &mut self.picture;
+        picture.moments = self.moments.clone();
+        picture.ruling = Some(match harm.map(|harm| harm.mark.clone()) {
+            None => Ruling::Harmless,
+            Some(None) => Ruling::Harmful,
+            Some(Some(HarmMark { at, text })) => {
+                // A close-up isn't drawn from the stage's frame.
+                if picture.view.close_up().is_some() {
+                    picture.marks.push((at, text.clone()));
+                }
+                Ruling::Marked { at, text }
+            }
+        });
+        // This idea goes by keys and values, so it would take a second order for a duplicate.
+        let mut summarizer = Summarizer::default();
+        self.run.events().iter().take(self.moments.end).for_each(|event| summarizer.push(event));
+        if summarizer.counts().duplicated == 0 {
+            picture.ideas.retain(|idea| idea != "repeats");
+        }
+        self
     }
 
     /// What the stage draws at its end, unless its picture is a close-up.

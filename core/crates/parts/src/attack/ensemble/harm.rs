@@ -9,13 +9,15 @@ use kafka_lab_model::seam::{Part, Question};
 use kafka_lab_sim::timeline::{Moment, Run};
 use kafka_lab_sim::world::Decision;
 
-use crate::attack::judges::{judge, taught_judge};
+use crate::attack::HarmMark;
+use crate::attack::judges::taught_violation;
 
 #[derive(Clone, Debug)]
 pub struct Harm {
     /// Backticks mark code.
     pub text: String,
     pub moment: Moment,
+    pub mark: Option<HarmMark>,
     pub(super) decision: Option<Arc<Decision>>,
 }
 
@@ -24,11 +26,13 @@ impl Harm {
     #[must_use]
     pub fn of_cut_run(run: &Run) -> Option<Harm> {
         let Some(call) = run.end().failed_decision() else {
-            return run.is_cut().then(|| Harm::at(run.len(), "The cluster went round in circles without end."));
+            return run
+                .is_cut()
+                .then(|| Harm::at(run.len(), "The run had to be stopped, because the cluster never settled down."));
         };
         let text =
             format!("A call of `{}` failed. {}", call.question.part().name(), call.answer.as_ref().err()?.message);
-        Some(Harm { text, moment: call.moment, decision: Some(call) })
+        Some(Harm { text, moment: call.moment, mark: None, decision: Some(call) })
     }
 
     pub(super) fn first(run: &Run, tested: &[Part]) -> Option<Harm> {
@@ -39,17 +43,18 @@ impl Harm {
     }
 
     /// The clearest of a part's broken promises, as far as its scene teaches them.
-    pub(crate) fn of_promise(run: &Run, part: Part) -> Option<Harm> {
+    #[must_use]
+    pub fn of_promise(run: &Run, part: Part) -> Option<Harm> {
         if part == Part::PartitionForKey {
             return crowded_partition(run);
         }
-        let violation = taught_judge(part).unwrap_or_else(|| judge(part)).check(run).into_iter().next()?;
+        let violation = taught_violation(part, run)?;
         let text = run.end().names().resolve(violation.harm);
-        Some(Harm { text, moment: violation.moment, decision: violation.decision })
+        Some(Harm { text, moment: violation.moment, mark: violation.mark, decision: violation.decision })
     }
 
     fn at(moment: Moment, text: impl Into<String>) -> Harm {
-        Harm { text: text.into(), moment, decision: None }
+        Harm { text: text.into(), moment, mark: None, decision: None }
     }
 }
 
@@ -63,8 +68,7 @@ fn crowded_partition(run: &Run) -> Option<Harm> {
     let choices: BTreeMap<_, _> = run.end().decisions().into_iter().filter_map(choice).collect();
     let load = |partition| choices.values().filter(|other| *other == partition).count();
     let (keys, partition) = choices.values().map(|partition| (load(partition), partition)).max()?;
-    let text =
-        format!("Partition {partition} got {keys} of {} keys, so one reader has most of the work.", choices.len());
+    let text = format!("Partition {partition} got {keys} of {} keys, which is more than half.", choices.len());
     (2 * keys > choices.len()).then(|| Harm::at(run.len(), text))
 }
 

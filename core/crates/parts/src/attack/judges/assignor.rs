@@ -13,7 +13,7 @@ use kafka_lab_model::seam::Part;
 use kafka_lab_model::seam::{Question, Value};
 use kafka_lab_sim::command::Command;
 use kafka_lab_sim::event::{ConsumerEvent, Event, EventKind, ProcessEvent};
-use kafka_lab_sim::timeline::Run;
+use kafka_lab_sim::timeline::{Moment, Run};
 use kafka_lab_sim::world::{Decision, World};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
@@ -145,13 +145,14 @@ fn first_violation(run: &Run) -> Option<Violation> {
             }
         }
         if matches!(line.line.command, Command::Wait { .. })
-            && let Some((promise, harm)) = group.settle(partitions)
+            && let Some(violation) = group.settle(partitions, line.to)
         {
             // The round that hands a partition over comes after the one that decided to move it.
             let decision = last_call(run, line.to, |call| {
-                promise != STICKY || call.answer.as_ref().is_ok_and(|answer| moves(&call.question, answer) > 0)
+                violation.promise != STICKY
+                    || call.answer.as_ref().is_ok_and(|answer| moves(&call.question, answer) > 0)
             });
-            return Some(Violation { promise, harm, moment: line.to, decision });
+            return Some(Violation { decision, ..violation });
         }
     }
     None
@@ -221,29 +222,27 @@ impl Group {
     }
 
     /// Judges the rebalance that has just ended, and starts to track the next.
-    fn settle(&mut self, partitions: u16) -> Option<(usize, String)> {
+    fn settle(&mut self, partitions: u16, moment: Moment) -> Option<Violation> {
         let shares = self.0.iter().map(|(id, member)| (member.owned.len(), *id));
         let ((fewest, idlest), (most, busiest)) = (shares.clone().min()?, shares.max()?);
         if let Some(partition) = (0..partitions).find(|partition| self.reader(*partition).is_none()) {
-            return Some((COVERS, format!("Nobody reads partition {partition}, so its records would pile up.")));
+            let harm = format!("Nobody reads partition {partition}, so its records would pile up.");
+            return Some(Violation::new(COVERS, harm, moment));
         }
         if most > fewest + 1 {
-            return Some((
-                BALANCED,
-                format!("Consumer {busiest} reads {most} partitions, while {idlest} reads {fewest}."),
-            ));
+            let harm = format!("Consumer {busiest} reads {most} partitions, while {idlest} reads {fewest}.");
+            return Some(Violation::new(BALANCED, harm, moment).marked(busiest, "has too many"));
         }
         for (id, member) in &mut self.0 {
             member.kept.retain(|partition| member.owned.contains(partition));
             let (lost, gained) = (member.share_before - member.kept.len(), member.owned.len() - member.kept.len());
             if lost > 0 && gained > 0 {
                 let (needless, lost) = (count(lost.min(gained), "partition"), count(lost, "partition"));
-                return Some((
-                    STICKY,
-                    format!(
-                        "Consumer {id} gave up {lost} and got {gained}, so at least {needless} paused for nothing."
-                    ),
-                ));
+                let harm = format!(
+                    "Consumer {id} gave up {lost}, but was also given {gained}. So at least {needless} moved without \
+                     need."
+                );
+                return Some(Violation::new(STICKY, harm, moment).marked(*id, "needless move"));
             }
             (member.share_before, member.kept) = (member.owned.len(), member.owned.clone());
         }

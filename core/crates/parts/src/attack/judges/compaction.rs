@@ -17,7 +17,7 @@ const KEEPS_TOMBSTONES: usize = 1;
 const DROPS_REPLACED: usize = 2;
 const DROPS_TOMBSTONES: usize = 3;
 
-/// How long a tombstone may outlive its delete horizon.
+/// How long code may keep a tombstone after its delete horizon.
 const GRACE_MS: i64 = 7 * 86_400_000;
 
 /// `delete.retention.ms` and steps, in the notation of [`case`].
@@ -70,7 +70,7 @@ impl Judge for Compaction {
     }
 
     fn check(&self, run: &Run) -> Vec<Violation> {
-        Vec::from_iter(first_violation(run))
+        Vec::from_iter(first_violation(run, GRACE_MS))
     }
 
     fn probes(&self, code: &Code) -> Option<Probes> {
@@ -98,7 +98,8 @@ impl Judge for Compaction {
     }
 }
 
-fn first_violation(run: &Run) -> Option<Violation> {
+/// A tombstone may outlive its delete horizon by `grace_ms`.
+pub(super) fn first_violation(run: &Run, grace_ms: i64) -> Option<Violation> {
     let (leader, _) = run.end().partition(judged_partition(run)).leader()?;
     let (retention_ms, log_start) = (leader.known.log?.delete_retention_ms, leader.log.log_start.0 as usize);
     // No write fails, so the nth record sent is at offset n.
@@ -121,11 +122,13 @@ fn first_violation(run: &Run) -> Option<Violation> {
                     latest.insert(entry.key, offset);
                 }
                 let broken = log.iter().enumerate().skip(log_start).filter_map(|(offset, entry)| {
-                    Some((entry.broken_promise(offset as i64, latest[entry.key], began_ms)?, offset))
+                    Some((entry.broken_promise(offset as i64, latest[entry.key], began_ms, grace_ms)?, offset))
                 });
                 if let Some(((promise, harm), offset)) = broken.min() {
                     let decision = last_call(run, moment, |call| is_about(call, offset));
-                    return Some(with_stale_reader(Violation { promise, harm, moment, decision }, run, &log[offset]));
+                    let violation = Violation { decision, ..Violation::new(promise, harm, moment) };
+                    let violation = violation.marked(leader.id, log[offset].mark());
+                    return Some(with_stale_reader(violation, run, &log[offset]));
                 }
             }
             _ => {}
@@ -169,7 +172,7 @@ struct Entry<'a> {
 
 impl Entry<'_> {
     /// `latest` is the last offset with this key that was ever in the cleaned range.
-    fn broken_promise(&self, offset: i64, latest: i64, now_ms: i64) -> Option<(usize, String)> {
+    fn broken_promise(&self, offset: i64, latest: i64, now_ms: i64, grace_ms: i64) -> Option<(usize, String)> {
         let Entry { key, value, horizon_ms, is_removed } = *self;
         let overdue_ms = now_ms - horizon_ms?;
         Some(match (value, is_removed) {
@@ -185,12 +188,23 @@ impl Entry<'_> {
                 DROPS_REPLACED,
                 format!("The cleaner kept {key}'s old value at offset {offset}, although offset {latest} replaces it."),
             ),
-            (None, false) if overdue_ms > GRACE_MS => (
+            (None, false) if overdue_ms > grace_ms => (
                 DROPS_TOMBSTONES,
-                format!("The log still has {key}'s tombstone {} after its delete horizon.", duration(overdue_ms)),
+                format!("The cleaner kept {key}'s tombstone, although it expired {} ago.", duration(overdue_ms)),
             ),
             _ => return None,
         })
+    }
+
+    /// What was wrong about it, given that it broke a promise.
+    fn mark(&self) -> String {
+        let key = self.key;
+        match (self.value, self.is_removed) {
+            (Some(_), true) => format!("{key}'s latest value is gone"),
+            (None, true) => format!("{key}'s tombstone went too early"),
+            (Some(_), false) => format!("{key}'s old value is still here"),
+            (None, false) => format!("kept {key}'s expired tombstone"),
+        }
     }
 }
 
@@ -212,6 +226,7 @@ fn with_stale_reader(mut violation: Violation, run: &Run, entry: &Entry<'_>) -> 
         let (harm, key) = (&violation.harm, entry.key);
         violation.harm = format!("{harm} Consumer {id} never saw it, so its table still says that {key} has {row}.");
         violation.moment = run.len();
+        violation.mark = None;
     }
     violation
 }

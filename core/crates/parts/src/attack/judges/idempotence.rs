@@ -4,7 +4,7 @@ mod situation;
 
 use super::taught::TaughtJudge;
 use crate::Code;
-use crate::attack::{Case, Judge, Probes, Random, Violation};
+use crate::attack::{Case, HarmMark, Judge, Probes, Random, Violation};
 use kafka_lab_analysis::summary::Summarizer;
 use kafka_lab_model::ids::{ProducerIndex, RecordId};
 use kafka_lab_model::seam::Part;
@@ -95,9 +95,9 @@ impl Judge for Idempotence {
 
     fn check(&self, run: &Run) -> Vec<Violation> {
         let (mut ledger, mut violations) = (Ledger::default(), Vec::<Violation>::new());
-        let mut report = |(promise, harm), moment| {
-            if violations.iter().all(|earlier| earlier.promise != promise) {
-                violations.push(violation(run, promise, harm, moment));
+        let mut report = |broken: BrokenPromise, moment| {
+            if violations.iter().all(|earlier| earlier.promise != broken.promise) {
+                violations.push(violation(run, broken, moment));
             }
         };
         for (moment, event) in (1..).zip(run.events()) {
@@ -135,7 +135,13 @@ impl Judge for Idempotence {
     }
 }
 
-fn violation(run: &Run, promise: usize, harm: String, moment: Moment) -> Violation {
+struct BrokenPromise {
+    promise: usize,
+    harm: String,
+    mark: Option<HarmMark>,
+}
+
+fn violation(run: &Run, BrokenPromise { promise, harm, mark }: BrokenPromise, moment: Moment) -> Violation {
     // A duplicate is only marked on the stage once it is readable.
     let mut later = run.events()[moment..].iter().take_while(|_| promise == ONCE);
     let readable =
@@ -143,7 +149,7 @@ fn violation(run: &Run, promise: usize, harm: String, moment: Moment) -> Violati
     // After one wrong verdict, the producer and the broker disagree, so later ones may only be consequences.
     let calls = run.end().decisions();
     let decision = calls.into_iter().find(|call| matches!(promise, ORDERED | PROGRESS) && call.differs());
-    Violation { promise, harm, moment: readable.map_or(moment, |index| moment + index + 1), decision }
+    Violation { promise, harm, moment: readable.map_or(moment, |index| moment + index + 1), decision, mark }
 }
 
 fn plain_case(steps: Vec<String>) -> Case {
@@ -239,13 +245,14 @@ struct Ledger<'a> {
 
 impl<'a> Ledger<'a> {
     /// Returns the promise that the event breaks, if any.
-    fn apply(&mut self, event: &'a Event) -> Option<(usize, String)> {
+    fn apply(&mut self, event: &'a Event) -> Option<BrokenPromise> {
         let duplicates = self.summary.counts().duplicated;
         self.summary.push(event);
         match &event.kind {
             EventKind::Log(LogEvent::BatchAppended { batch, .. }) if self.summary.counts().duplicated > duplicates => {
                 let record = self.label(*batch.names.first()?)?;
-                return Some((ONCE, format!("The payment {record} was made once, but it is in the log twice.")));
+                let harm = format!("The record {record} is in the log twice, because its retry was stored too.");
+                return Some(BrokenPromise { promise: ONCE, harm, mark: None });
             }
             EventKind::Producer(producer, ProducerEvent::ProducerIdAssigned { .. }) => self.current = Some(*producer),
             EventKind::Producer(_, ProducerEvent::RecordAccumulated { record, .. }) => {
@@ -259,36 +266,48 @@ impl<'a> Ledger<'a> {
             EventKind::Producer(producer, ProducerEvent::Acknowledged { records, .. }) => {
                 self.acknowledged.extend(records);
                 let lost = self.label(*records.iter().find(|id| self.summary.is_lost(**id))?)?;
-                return Some((
-                    DURABLE,
-                    format!("Producer {producer} was told that {lost} is stored, but it isn't in the log."),
-                ));
+                let harm = if self.stored.iter().any(|id| self.label(*id).as_ref() == Some(&lost)) {
+                    format!(
+                        "Producer {producer} sent {lost} again as a new record, and was told that it is stored. But \
+                         the log only has the earlier one."
+                    )
+                } else {
+                    format!("Producer {producer} was told that {lost} is stored, but it isn't in the log.")
+                };
+                let mark = Some(HarmMark::new(*producer, "acknowledged, but not stored"));
+                return Some(BrokenPromise { promise: DURABLE, harm, mark });
             }
             _ => {}
         }
         None
     }
 
-    fn check_append(&self, id: RecordId) -> Option<(usize, String)> {
+    fn check_append(&self, id: RecordId) -> Option<BrokenPromise> {
         let (record, producer, current) = (self.label(id)?, id.producer, self.current?);
         if producer != current {
-            return Some((
-                FENCES,
-                format!("Producer {current} had replaced {producer}, but {producer}'s {record} was still stored."),
-            ));
+            let harm =
+                format!("Producer {current} had replaced {producer}, but {producer}'s {record} was still stored.");
+            let mark = Some(HarmMark::new(producer, "a zombie's write was stored"));
+            return Some(BrokenPromise { promise: FENCES, harm, mark });
         }
         let later = self
             .label(*self.stored.range(id..).find(|later| **later != id).filter(|later| later.producer == producer)?)?;
-        Some((
-            ORDERED,
-            format!("Producer {producer} sent {record} before {later}, but the log has them the other way round."),
-        ))
+        let harm =
+            format!("Producer {producer} sent {record} before {later}, but the log has them the other way round.");
+        Some(BrokenPromise { promise: ORDERED, harm, mark: Some(HarmMark::new(producer, "stored out of order")) })
     }
 
-    fn unacknowledged(&self) -> Option<(usize, String)> {
+    fn unacknowledged(&self) -> Option<BrokenPromise> {
         let id = self.sent.keys().find(|id| Some(id.producer) == self.current && !self.acknowledged.contains(id))?;
         let (producer, record) = (id.producer, self.label(*id)?);
-        Some((PROGRESS, format!("The network works, but {producer} still has no acknowledgement for {record}.")))
+        let is_stored = self.stored.contains(id);
+        let harm = if is_stored {
+            format!("The record {record} is in the log, but {producer} never got an acknowledgement for it.")
+        } else {
+            format!("Producer {producer} sent {record} as a new record, but it was never stored.")
+        };
+        let mark = HarmMark::new(producer, if is_stored { "stored, but not acknowledged" } else { "never stored" });
+        Some(BrokenPromise { promise: PROGRESS, harm, mark: Some(mark) })
     }
 
     /// Markers and a coordinator's records have none.

@@ -11,7 +11,7 @@ mod taught;
 #[cfg(test)]
 mod tests;
 
-use crate::attack::Judge;
+use crate::attack::{Judge, Violation};
 use kafka_lab_model::ids::PartitionId;
 use kafka_lab_model::seam::Part;
 use kafka_lab_sim::timeline::{Moment, Run};
@@ -43,6 +43,15 @@ pub(crate) fn taught_judge(part: Part) -> Option<&'static dyn Judge> {
         Part::CheckBatch => Some(&idempotence::TAUGHT),
         _ => None,
     }
+}
+
+/// The clearest broken promise in a round, or in a chapter of opening day.
+pub(crate) fn taught_violation(part: Part, run: &Run) -> Option<Violation> {
+    // Code may keep an expired tombstone for a while, and its promises say so. A round's task allows no such delay.
+    if part == Part::KeepRecord {
+        return compaction::first_violation(run, 0);
+    }
+    taught_judge(part).unwrap_or_else(|| judge(part)).check(run).into_iter().next()
 }
 
 /// For a judge that only follows one partition.

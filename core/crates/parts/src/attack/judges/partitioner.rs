@@ -100,7 +100,7 @@ fn first_violation(run: &Run) -> Option<Violation> {
         let choice = if is_overloaded { call.answer.clone() } else { Ok(call.question.kafka_answer()) };
         call.differs() && choice.as_ref() == Ok(&uneven)
     });
-    Some(Violation { promise, harm, moment: run.len(), decision })
+    Some(Violation { decision, ..Violation::new(promise, harm, run.len()) })
 }
 
 fn setup(partitions: usize) -> String {

@@ -134,7 +134,9 @@ fn first_violation(run: &Run) -> Option<Violation> {
         let mut later = run.events().iter().skip(call.moment);
         let deletion = later.position(|event| matches!(event.kind, EventKind::Log(LogEvent::SegmentsDeleted { .. })));
         let moment = if promise == DELETES { call.moment } else { call.moment + deletion? + 1 };
-        Some(Violation { promise, harm, moment, decision: Some(call) })
+        let mark = if promise == DELETES { "kept an expired segment" } else { "deleted a segment too early" };
+        let violation = Violation::new(promise, harm, moment).marked(call.by, mark);
+        Some(Violation { decision: Some(call), ..violation })
     })
 }
 

@@ -75,7 +75,7 @@ fn first_violation(run: &Run) -> Option<Violation> {
                 *sum = amount.map(|amount| sum.unwrap_or(0) + amount);
                 expected.push(*sum);
             }
-            EventKind::Consumer(_, ConsumerEvent::RowChanged { offset, key, to, .. }) => {
+            EventKind::Consumer(consumer, ConsumerEvent::RowChanged { offset, key, to, .. }) => {
                 let (promise, harm) = match (*expected.get(offset.0 as usize)?, *to) {
                     (Some(sum), Some(row)) if sum != row => {
                         (SUMS, format!("The amounts for {key} add up to {sum}, but the table says {row}."))
@@ -89,7 +89,9 @@ fn first_violation(run: &Run) -> Option<Violation> {
                     ),
                     _ => continue,
                 };
-                return Some(Violation { promise, harm, moment, decision: last_call(run, moment, |_| true) });
+                let violation =
+                    Violation::new(promise, harm, moment).marked(*consumer, format!("{key}'s row is wrong"));
+                return Some(Violation { decision: last_call(run, moment, |_| true), ..violation });
             }
             _ => {}
         }

@@ -2,6 +2,7 @@
 
 use super::{Draft, Situation};
 use crate::attack::Random;
+use crate::round::EXTRA_PRODUCERS;
 
 /// A judge expects progress after a wait of this length.
 const SETTLE: &str = "wait 700";
@@ -13,12 +14,11 @@ const NO_RETRIES: &str = "retries=0 enable.idempotence=false";
 /// The brokers in the order of the replica list. The first leads, and the second would be next.
 type Replicas = [i64; 3];
 
-/// A broker takes one request at a time from each producer, so only `acks=1` leaves several batches uncommitted.
-fn cluster(random: &mut Random, min_isr: usize, acks: &str) -> (Draft, Replicas) {
+fn cluster(random: &mut Random, min_isr: usize) -> (Draft, Replicas) {
     let [next, last] = random.shuffled([2, 3]);
     let setup = format!(
         "cluster brokers=3 controllers=1 min.insync.replicas={min_isr} elr=false\nwait 100\nreassign 1,{next},{last}\n\
-         producer p1 acks={acks} {NO_RETRIES}\nwait 200"
+         producer p1 acks=all {NO_RETRIES}\nwait 200"
     );
     (Draft::new(random, setup), [1, next, last])
 }
@@ -39,23 +39,34 @@ pub(super) fn commits(random: &mut Random) -> Vec<Situation> {
     vec![uneven_followers(random, first), follower_out_of_sync(random, second), slow_follower(random, third)]
 }
 
+/// A broker takes one request at a time from each producer, so each uncommitted batch needs a producer of its own.
+fn add_extra_producers(draft: &mut Draft) -> [&'static str; 2] {
+    for producer in EXTRA_PRODUCERS {
+        draft.then(format!("producer {producer} acks=all {NO_RETRIES}"));
+    }
+    draft.then("wait 200");
+    EXTRA_PRODUCERS
+}
+
 /// The slower follower confirms its records last, and then takes over.
 fn uneven_followers(random: &mut Random, committed: i64) -> Situation {
-    let (mut draft, [leader, slow, fast]) = cluster(random, 2, "1");
+    let (mut draft, [leader, slow, fast]) = cluster(random, 2);
     let new = random.between(1, (committed - 1).min(2));
-    draft.write("p1", committed - new).then(format!("hold {slow}-{leader}")).write("p1", new);
+    let [earlier, later] = add_extra_producers(&mut draft);
+    draft.write("p1", committed - new).then(format!("hold {slow}-{leader}")).write(earlier, new);
     draft.then(format!("hold {leader}-{slow}")).write("p1", 1);
-    draft.then(format!("hold {leader}-{fast}")).write("p1", 1);
+    draft.then(format!("hold {leader}-{fast}")).write(later, 1);
     draft.decide(format!("release {slow}-{leader}\nwait 60"));
     draft.finish(&[], format!("{SETTLE}\n{}\n{SETTLE}", crash(leader)))
 }
 
 /// A follower that has left the ISR is behind, but doesn't count.
 fn follower_out_of_sync(random: &mut Random, committed: i64) -> Situation {
-    let (mut draft, [leader, in_sync, dropped]) = cluster(random, 2, "1");
+    let (mut draft, [leader, in_sync, dropped]) = cluster(random, 2);
     let new = random.between(1, (committed - 1).min(2));
+    let [earlier, _] = add_extra_producers(&mut draft);
     draft.write("p1", committed - new).then(format!("freeze {dropped}\nfence {dropped}\nwait 100"));
-    draft.then(format!("hold {in_sync}-{leader}")).write("p1", new);
+    draft.then(format!("hold {in_sync}-{leader}")).write(earlier, new);
     draft.then(format!("hold {leader}-{in_sync}")).write("p1", 1);
     draft.decide(format!("release {in_sync}-{leader}\nwait 60"));
     draft.finish(&[], format!("{SETTLE}\n{}\n{SETTLE}", crash(leader)))
@@ -63,7 +74,7 @@ fn follower_out_of_sync(random: &mut Random, committed: i64) -> Situation {
 
 /// A majority has the new records, but one follower in the ISR has none of them.
 fn slow_follower(random: &mut Random, committed: i64) -> Situation {
-    let (mut draft, [leader, slow, fast]) = cluster(random, 2, "1");
+    let (mut draft, [leader, slow, fast]) = cluster(random, 2);
     draft.write("p1", committed).then(format!("hold {leader}-{slow}\nhold {fast}-{leader}"));
     draft.write("p1", random.between(1, 2)).decide(format!("release {fast}-{leader}\nwait 60"));
     draft.finish(&[], format!("{SETTLE}\n{}\n{SETTLE}", crash(leader)))
@@ -81,13 +92,13 @@ fn fall_behind(draft: &mut Draft, random: &mut Random, [leader, stale]: [i64; 2]
 }
 
 fn stale_replica(random: &mut Random) -> Situation {
-    let (mut draft, [leader, stale, _]) = cluster(random, 1, "all");
+    let (mut draft, [leader, stale, _]) = cluster(random, 1);
     fall_behind(&mut draft, random, [leader, stale]);
     draft.decide(crash(leader)).finish(&[], SETTLE)
 }
 
 fn nobody_in_sync(random: &mut Random) -> Situation {
-    let (mut draft, [leader, next, last]) = cluster(random, 1, "all");
+    let (mut draft, [leader, next, last]) = cluster(random, 1);
     let [stale, dead] = random.shuffled([next, last]);
     draft.then(crash(dead));
     fall_behind(&mut draft, random, [leader, stale]);
@@ -96,7 +107,7 @@ fn nobody_in_sync(random: &mut Random) -> Situation {
 
 /// Either both followers could lead, or the next in the list has crashed too.
 fn plain_failover(random: &mut Random) -> Situation {
-    let (mut draft, [leader, next, _]) = cluster(random, 1, "all");
+    let (mut draft, [leader, next, _]) = cluster(random, 1);
     draft.write("p1", random.between(2, 3));
     if random.one_in(3) {
         draft.then(crash(next));
@@ -110,7 +121,7 @@ pub(super) fn writes(random: &mut Random) -> Vec<Situation> {
 }
 
 fn write_on_a_majority(random: &mut Random) -> Situation {
-    let (mut draft, [leader, slow, fast]) = cluster(random, 2, "all");
+    let (mut draft, [leader, slow, fast]) = cluster(random, 2);
     draft.write("p1", random.between(1, 3)).then(format!("hold {leader}-{slow}\nhold {fast}-{leader}"));
     draft.write("p1", 1).decide(format!("release {fast}-{leader}\nwait 60"));
     draft.finish(&[format!("{}\n{SETTLE}", crash(leader))], format!("release {leader}-{slow}\n{SETTLE}"))
@@ -118,7 +129,7 @@ fn write_on_a_majority(random: &mut Random) -> Situation {
 
 /// The leader is alone, and then loses power.
 fn write_below_minimum(random: &mut Random) -> Situation {
-    let ((mut draft, [leader, next, last]), stored) = (cluster(random, 2, "all"), random.between(1, 3));
+    let ((mut draft, [leader, next, last]), stored) = (cluster(random, 2), random.between(1, 3));
     draft.write("p1", stored).then(crash(next)).then(crash(last)).decide("").write("p1", 1);
     let power_cut = format!("crash {leader} keep={stored}\nfence {leader}\n{}", restart(leader));
     draft.finish(&[power_cut], SETTLE)
@@ -126,13 +137,13 @@ fn write_below_minimum(random: &mut Random) -> Situation {
 
 /// One follower has left the ISR, and the other confirms the write.
 fn committed_write(random: &mut Random) -> Situation {
-    let (mut draft, [leader, in_sync, dead]) = cluster(random, 2, "all");
+    let (mut draft, [leader, in_sync, dead]) = cluster(random, 2);
     draft.write("p1", random.between(1, 3)).then(crash(dead)).then(format!("hold {in_sync}-{leader}"));
     draft.write("p1", 1).decide(format!("release {in_sync}-{leader}\nwait 60")).finish(&[], SETTLE)
 }
 
 fn leader_only_write(random: &mut Random) -> Situation {
-    let (mut draft, [leader, slow, _]) = cluster(random, 2, "all");
+    let (mut draft, [leader, slow, _]) = cluster(random, 2);
     draft.then(format!("producer p2 acks=1 {NO_RETRIES}")).write("p1", random.between(1, 3));
     draft.then(format!("hold {leader}-{slow}")).decide("").write("p2", 1).finish(&[], SETTLE)
 }
@@ -146,7 +157,7 @@ pub(super) fn cuts(random: &mut Random) -> Vec<Situation> {
 /// The last replica has `acknowledged` records and some `extra` ones, but its high watermark is behind both. It can't
 /// reach the next leader.
 fn late_watermark(random: &mut Random, acknowledged: i64, extra: i64) -> (Draft, Replicas) {
-    let (mut draft, replicas @ [leader, next, follower]) = cluster(random, 1, "all");
+    let (mut draft, replicas @ [leader, next, follower]) = cluster(random, 1);
     draft.write_singly("p1", acknowledged - 1).then(SETTLE).then(format!("hold {next}-{leader}")).write("p1", 1);
     if extra > 0 {
         draft.then(format!("producer p2 {NO_RETRIES}\nwait 60")).write("p2", extra);
@@ -171,7 +182,7 @@ fn no_reply_yet(random: &mut Random, acknowledged: i64) -> Situation {
 
 /// It comes back with a record that nobody copied, and the new leader has written its own at that offset.
 fn former_leader(random: &mut Random, shared: i64) -> Situation {
-    let (mut draft, [leader, next, last]) = cluster(random, 1, "all");
+    let (mut draft, [leader, next, last]) = cluster(random, 1);
     draft.write_singly("p1", shared).then(SETTLE).then(format!("hold {leader}-{next}\nhold {leader}-{last}"));
     draft.write("p1", 1).then(crash(leader)).then("producer p2\nwait 200").write("p2", random.between(1, 2));
     draft.then(restart(leader)).decide(format!("release {leader}-{next}\nwait 60")).finish(&[], SETTLE)

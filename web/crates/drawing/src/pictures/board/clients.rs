@@ -41,9 +41,9 @@ pub(super) fn cleaning(drawing: &mut Drawing, board: &Board, removed: &[i64]) {
         drawing.shapes.push(log::offset(format!("offset/{offset}"), above, offset.to_string()));
         if *is_tombstone {
             let lines = match delete_horizon_ms.map(|horizon| now_ms - horizon) {
-                None => ["new, with no".to_owned(), "horizon yet".to_owned()],
-                Some(ms @ 0..) => ["horizon was".to_owned(), format!("{} ago", duration(ms))],
-                Some(ms) => ["horizon is".to_owned(), format!("in {}", duration(-ms))],
+                None => ["new, so not".to_owned(), "expired yet".to_owned()],
+                Some(ms @ 0..) => ["expired".to_owned(), format!("{} ago", duration(ms))],
+                Some(ms) => ["expires".to_owned(), format!("in {}", duration(-ms))],
             };
             let at = point(area.center().x.clamp(card.x + 44.0, card.right() - 44.0), area.bottom() + 24.0);
             let lines = [0.0, 16.0].into_iter().zip(lines).map(|(y, text)| label(0.0, y, text, "quiet").centred());
@@ -123,5 +123,5 @@ pub(super) fn batch(drawing: &mut Drawing, board: &Board, chosen: i64) {
         let cells = [44.0, 74.0].into_iter().zip(cells).map(|(y, text)| line(y, text, class).styled(style));
         drawing.shapes.push(cells.fold(shape, Shape::text));
     }
-    drawing.options(&["Store it", "It's a repeat", "Refuse it"], chosen);
+    drawing.options(&["Store it", "It's a retry", "Refuse it"], chosen);
 }

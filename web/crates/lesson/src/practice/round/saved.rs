@@ -28,14 +28,17 @@ impl SavedRound {
         SavedRound { seed, turns: round::draw(part, seed as u64), answers: Vec::new(), misses: 0, is_explained: false }
     }
 
-    /// An answer is dropped if its seed now gives another decision.
+    /// If a turn's script has changed since, its answer is judged again.
     pub(in crate::practice) fn load(progress: Progress, scene: SceneId, part: Part) -> Option<Self> {
         let Snapshot { numbers, versions } = work(progress, scene).load()?;
         let [seed, misses, is_explained] = numbers[..] else { return None };
         let mut round = SavedRound { misses, ..SavedRound::new(part, seed) };
         let read = |(turn, (_, text)): (&Turn, &(usize, String))| {
-            let numbers = text.strip_prefix(&checksum(turn.opening()))?.split_whitespace().map(str::parse);
-            numbers.collect::<Result<_, _>>().ok().map(Answer).filter(|answer| turn.stop.board.allows(answer))
+            let (opening, numbers) = text.split_once(' ')?;
+            let answer = Answer(numbers.split_whitespace().map(str::parse).collect::<Result<_, _>>().ok()?);
+            let is_passed = turn.stop.board.allows(&answer)
+                && (opening == checksum(turn.opening()) || turn.play(&answer).harm.is_none());
+            is_passed.then_some(answer)
         };
         round.answers = round.turns.iter().zip(&versions).map_while(read).collect();
         round.is_explained = is_explained == 1 && round.answers.len() == round.turns.len();

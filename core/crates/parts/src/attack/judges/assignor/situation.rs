@@ -45,7 +45,7 @@ impl History {
                 member.owned.iter().all(|partition| read.insert(*partition)).then_some(())?;
             }
             if withheld.is_empty() {
-                return group.settle(partitions).is_none().then_some(());
+                return group.settle(partitions, 0).is_none().then_some(());
             }
         }
         None

@@ -84,6 +84,6 @@ impl Situation for Cleaning {
         });
         let (value, is_removed) = ((!is_tombstone).then_some("50"), answer == Some(Value::Bool(false)));
         let entry = Entry { key: "ada", value, horizon_ms, is_removed };
-        (answer.is_none() || entry.broken_promise(offset, latest, now_ms).is_some()).then(|| self.case())
+        (answer.is_none() || entry.broken_promise(offset, latest, now_ms, GRACE_MS).is_some()).then(|| self.case())
     }
 }

@@ -88,9 +88,13 @@ fn stories() -> Vec<Case> {
 fn check(now: &Observation<'_>) -> Option<Violation> {
     let metadata = now.metadata().filter(|_| now.is_settled)?;
     let partition = &metadata.partition;
+    let controller = now.partition.world.active_controller()?.id;
     if let Some(leader) = partition.leader {
-        let harm = || format!("The controller chose broker {leader}, which it had declared dead. Nobody can write.");
-        return (!now.is_live(leader)).then(|| Violation::new(AVAILABLE, harm(), now.moment));
+        if now.is_live(leader) {
+            return None;
+        }
+        let harm = format!("The controller names broker {leader} as the leader, although it has declared it dead.");
+        return Some(Violation::new(AVAILABLE, harm, now.moment).marked(controller, "elected a dead broker"));
     }
     let first_live = |brokers: &[BrokerId]| brokers.iter().copied().find(|id| now.is_live(*id));
     let (promise, reason) = if let Some(broker) = first_live(&partition.isr) {
@@ -104,7 +108,8 @@ fn check(now: &Observation<'_>) -> Option<Violation> {
     } else {
         return None;
     };
-    Some(Violation::new(promise, format!("The partition has no leader, although {reason}."), now.moment))
+    let harm = format!("The partition has no leader, although {reason}.");
+    Some(Violation::new(promise, harm, now.moment).marked(controller, "the partition has no leader"))
 }
 
 fn difference(example: &Decision) -> &'static str {

@@ -36,7 +36,7 @@ fn check(now: &Observation<'_>) -> Option<Violation> {
             "Broker {broker} moved its high watermark back from {from} to {to}. Consumers could already read offset \
              {to}, and now they can't."
         );
-        return Some(now.violation_by(*broker, MONOTONIC, harm));
+        return Some(now.violation_by(*broker, MONOTONIC, harm).marked(*broker, "the high watermark went back"));
     }
     let (leader, leading) = now.partition.leader().filter(|_| now.is_settled)?;
     // A leader may also wait for a live follower that is about to rejoin the ISR.
@@ -49,7 +49,7 @@ fn check(now: &Observation<'_>) -> Option<Violation> {
             "Every in-sync replica has the record at offset {offset}, but the high watermark is stuck at {offset}. So \
              no consumer can read that record."
         );
-        now.violation_by(leader.id, COMMITS, harm)
+        now.violation_by(leader.id, COMMITS, harm).marked(leader.id, "the high watermark is stuck")
     })
 }
 

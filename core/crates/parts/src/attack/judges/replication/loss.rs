@@ -2,7 +2,7 @@
 
 use super::replay::Observation;
 use super::{NO_LOSS, returned};
-use crate::attack::Violation;
+use crate::attack::{HarmMark, Violation};
 use kafka_lab_model::ids::{BrokerId, Offset, RecordId};
 use kafka_lab_model::seam::{Part, Question};
 use kafka_lab_sim::event::{ControllerEvent, EventKind, ProducerEvent, ReplicaEvent};
@@ -47,7 +47,8 @@ impl<'a> LossDetector<'a> {
             .iter()
             .find(|(id, record)| !now.summarizer.is_stored_at(now.partition.id, record.offset, **id))?;
         let label = label(self.run, *id)?;
-        let promised = if now.uses_acks_all(id.producer) && now.partition.state.ledger.acknowledged.contains_key(id) {
+        let is_acknowledged = now.partition.state.ledger.acknowledged.contains_key(id);
+        let promised = if is_acknowledged && now.uses_acks_all(id.producer) {
             format!("The record {label} was acknowledged to {}.", id.producer)
         } else {
             format!("The record {label} was committed, so consumers could read it.")
@@ -58,7 +59,9 @@ impl<'a> LossDetector<'a> {
             _ => now.decisions,
         };
         let decision = candidates.iter().rfind(|call| call.differs() && endangers(call, record.offset, leader.id));
-        Some(Violation { promise: NO_LOSS, harm, moment: now.moment, decision: decision.cloned() })
+        // A picture only misses acknowledged records, and a batch can be committed in part.
+        let mark = (!is_acknowledged).then(|| HarmMark::new(leader.id, "lacks a committed record"));
+        Some(Violation { promise: NO_LOSS, harm, moment: now.moment, decision: decision.cloned(), mark })
     }
 
     fn track(&mut self, now: &Observation<'_>) -> Option<()> {

@@ -45,7 +45,7 @@ impl<'a> Observation<'a> {
     /// Blames the broker's latest call that differs from Kafka's.
     pub(super) fn violation_by(&self, broker: BrokerId, promise: usize, harm: String) -> Violation {
         let decision = self.decisions.iter().rfind(|call| call.by == broker.into() && call.differs()).cloned();
-        Violation { promise, harm, moment: self.moment, decision }
+        Violation { decision, ..Violation::new(promise, harm, self.moment) }
     }
 }
 

@@ -154,10 +154,10 @@ fn check_truncation(now: &Observation<'_>, broker: BrokerId, to: Offset) -> Opti
     let (_, offset) = acknowledged
         .find(|(id, offset)| now.uses_acks_all(id.producer) && record_at(&replica.log, **offset) != Some(**id))?;
     let harm = format!(
-        "Broker {broker} truncated to offset {to}, deleting the acknowledged record at offset {offset}. It is in the \
-         ISR, so it could be elected now, and that record would be lost."
+        "Broker {broker} truncated to offset {to}, deleting the acknowledged record at offset {offset}. Broker \
+         {broker} is in the ISR, so it could be elected now, and then that record would be lost."
     );
-    Some(now.violation_by(broker, KEEPS, harm))
+    Some(now.violation_by(broker, KEEPS, harm).marked(broker, "cut off an acknowledged record"))
 }
 
 fn check_progress(now: &Observation<'_>, broker: BrokerId) -> Option<Violation> {
@@ -170,7 +170,8 @@ fn check_progress(now: &Observation<'_>, broker: BrokerId) -> Option<Violation> 
         "Broker {broker}'s log has diverged from its leader's, but it didn't truncate far enough. The leader gives the \
          same reply to every fetch, so broker {broker} never catches up."
     );
-    Some(Violation { promise: CATCHES_UP, harm, moment: repeats.last()?.moment, decision: Some(repeats[0].clone()) })
+    let violation = Violation::new(CATCHES_UP, harm, repeats.last()?.moment).marked(broker, "can't catch up");
+    Some(Violation { decision: Some(repeats[0].clone()), ..violation })
 }
 
 fn difference(example: &Decision) -> &'static str {

@@ -54,7 +54,7 @@ fn check_append(now: &Observation<'_>, broker: BrokerId, producer: ProducerIndex
         "Broker {broker} appended {producer}'s `acks=all` write with an ISR of {size} and `min.insync.replicas={min}`. \
          The write can't be committed now, but it stays in the log and may reach consumers after {producer} gives up."
     );
-    Some(now.violation_by(broker, REJECTS, harm))
+    Some(now.violation_by(broker, REJECTS, harm).marked(broker, "stored with too few in sync"))
 }
 
 fn check_rejection(now: &Observation<'_>, message: &Message) -> Option<Violation> {
@@ -74,7 +74,8 @@ fn check_rejection(now: &Observation<'_>, message: &Message) -> Option<Violation
     } else {
         (ACKS_1, "`acks=1` only asks for the leader's copy".to_owned())
     };
-    Some(now.violation_by(broker, promise, format!("Broker {broker} rejected {producer}'s write, although {reason}.")))
+    let harm = format!("Broker {broker} rejected {producer}'s write, although {reason}.");
+    Some(now.violation_by(broker, promise, harm).marked(broker, "refused without need"))
 }
 
 fn check_waiting(now: &Observation<'_>) -> Option<Violation> {
@@ -90,14 +91,14 @@ fn check_waiting(now: &Observation<'_>) -> Option<Violation> {
             false => (ACKS_1, "it uses `acks=1` and the leader has its write"),
         };
         let harm = format!("Producer {producer} is still waiting for a reply, although {reason}.");
-        Some(now.violation_by(leader.id, promise, harm))
+        Some(now.violation_by(leader.id, promise, harm).marked(producer, "kept waiting without need"))
     })
 }
 
 fn difference(example: &Decision) -> &'static str {
     match example.answer.as_ref().ok().and_then(Value::as_str) {
-        Some("reject") => "Your rule sometimes rejects a write that Kafka would keep waiting for.",
-        Some("ack") => "Your rule sometimes acknowledges a write before Kafka would.",
-        _ => "Your rule sometimes keeps a producer waiting when Kafka would reply.",
+        Some("reject") => "Your rule sometimes rejects a write at a point where Kafka doesn't.",
+        Some("ack") => "Your rule sometimes answers `ack` at a point where Kafka doesn't.",
+        _ => "Your rule sometimes answers `wait` at a point where Kafka doesn't.",
     }
 }
