@@ -6,7 +6,7 @@ use kafka_lab_parts::rule_owner;
 use web_platform::progress::Survival;
 
 pub const LEAD: &str = "The shop runs on your code, and you decide the rest. Get it through the day.";
-pub(crate) const LEAD_WITHOUT_PARTS: &str = "Get the shop through the day. Most hours stop for a decision of yours.";
+pub(crate) const LEAD_WITHOUT_PARTS: &str = "Get the shop through the day. Most chapters stop for a decision of yours.";
 pub(crate) const LEAD_OF_LINK: &str = "This replays someone's day. Nothing that you do here changes your own parts.";
 pub(crate) const TO_OWN_DAY: &str = "Open your own shop";
 pub(crate) const JUDGING: &str = "Judging the day…";
@@ -18,8 +18,8 @@ pub(crate) const PLAY_ON: &str = "Play on";
 pub(crate) const EDIT: &str = "Edit this part";
 pub(crate) const WRITE: &str = "Write your own";
 pub(crate) const DECIDE_AGAIN: &str = "Decide again";
-pub(crate) const YOUR_DECISION: &str = "Your decision is to blame: with Kafka's answer, the promise is kept.";
-pub(crate) const KEPT: &str = "Kept: ";
+pub(crate) const YOUR_DECISION: &str = "Your decision is to blame.";
+pub(crate) const KEPT: &str = "Kept:";
 pub(crate) const NEXT: &str = "Next chapter";
 pub(crate) const FINISH: &str = "Close the shop";
 pub(crate) const PASSED: &str = "passed";
@@ -34,13 +34,14 @@ pub(crate) const BACK: &str = "Back to the day";
 pub(crate) const INPUTS: &str = "What the inputs mean";
 pub(crate) const RESULT: &str = "result";
 pub(crate) const FIRST_TRY: &str = "This starts from a first try, which has a flaw.";
-pub(crate) const EDITS_APART: &str = "Edits here are saved, and leave the code that passed its exercise as it is.";
+pub(crate) const EDITS_APART: &str =
+    "Edits here are saved separately. They don't change the code that passed its exercise.";
 
 pub(crate) const SAVE_PICTURE: &str = "Save the picture";
 pub(crate) const PICTURE_FILE: &str = "opening-day.png";
 pub(crate) const SHARE: &str = "Share a replay";
 pub(crate) const TO_CANVAS: &str = "Next: design a system of your own";
-pub(crate) const LIMITS: &str = "The day only asks for what the main steps taught.";
+pub(crate) const LIMITS: &str = "Opening day only tests what the main steps taught.";
 pub(crate) const SECOND_LEVELS: &str = "These parts have a harder second level:";
 
 pub(crate) fn ownership(own: usize, is_shared: bool) -> String {
@@ -51,7 +52,7 @@ pub(crate) fn ownership(own: usize, is_shared: bool) -> String {
 pub(crate) fn blame(labels: &[String]) -> String {
     match labels {
         [] => "Kafka's own rules fail here too. That is a fault in the lab.".to_owned(),
-        [one] => format!("{one} is to blame: it also fails with the standard versions of the other nine parts."),
+        [one] => format!("{one} is to blame: the chapter still fails when the other nine parts are the lab's own."),
         _ => format!("{} each pass alone, but fail together.", labels.join(" and ")),
     }
 }
@@ -84,10 +85,10 @@ pub(crate) fn by_hand(part: Part) -> String {
 pub(crate) fn decides(who: &str, question: &Question) -> [String; 2] {
     let (asked, meaning) = match question {
         Question::ApplyRecord { balance: Some(balance), amount: Some(amount) } => {
-            (format!("The next record is {amount:+}, for a row that has {balance}."), "That is the new balance.")
+            (format!("The next record adds {amount:+} to a balance of {balance}."), "That is the new balance.")
         }
         Question::SegmentsToDelete { .. } => {
-            ("A file is as old as its newest record.".to_owned(), "That is how many files go.")
+            ("It is time to check for expired segments.".to_owned(), "That is how many segments are deleted.")
         }
         _ => (String::new(), ""),
     };

@@ -1,4 +1,5 @@
 // Opening day, by hand on a phone.
+import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { SHORT_PHONE, closeClean, useLab } from "../harness.mjs";
@@ -38,10 +39,30 @@ test("on a phone, a decision by hand is blamed and made again, and the day is pa
   await page.locator(".stage svg text", { hasText: "acknowledged, then lost" }).waitFor();
   await axeFindsNothing(page);
   await press(page, "Decide again");
-  await decide("Refuse", "Kept");
+  await decide("Refuse", /No harm done.*Kafka does the same/);
   await watchTheRest(page);
-  await page.getByRole("img", { name: /You survived.*0 by your code, 1 by hand, 9 by Kafka/ }).waitFor();
+  const certificate = page.getByRole("img", { name: /You survived.*0 by your code, 1 by hand, 9 by Kafka/ });
+  await certificate.waitFor();
+  await layoutSettled(page);
+  const area = await page.locator(".day-certificate").boundingBox();
+  const last = await certificate.locator("text", { hasText: "The nightly clean-up" }).boundingBox();
+  assert.ok(last.y + last.height <= area.y + area.height, "all nine chapters are in view");
+
+  await page.reload();
+  await certificate.waitFor();
+  await page.getByRole("button", { name: "Back to the day" }).tap();
+  await page.locator(".day-chapters").waitFor({ state: "attached" });
+  assert.equal(await page.locator('.day-chapters [data-state="passed"]').count(), 9);
   await page.goto(`${lab.address}#/contents`);
   await page.getByText("survived with 1 by hand").first().waitFor();
+  await closeClean(page);
+});
+
+test("a cut that drops more than it has to gets its round's verdict", async () => {
+  const page = await lab.open("#/opening-day", { inside: false, reducedMotion: true });
+  await press(page, "Two leaders crash in a row");
+  await page.getByRole("slider", { name: "cut at" }).fill("3");
+  await press(page, "Cut at offset 3");
+  await verdict(page, /^No harm done.*Kafka would cut at offset 4/);
   await closeClean(page);
 });

@@ -56,6 +56,8 @@ pub(crate) fn certificate(day: Day) -> AnyView {
             <span role="status">{move || has_failed.get().then_some(NOT_SAVED)}</span>
             <button class="button shop-action" type="button" on:click=save>{words::SAVE_PICTURE}</button>
             <ShareButton targets label=words::SHARE class="button"/>
+            <button class="button-plain" type="button" hidden=move || day.editing.read().is_some()
+                on:click=move |_| day.open_chapter(0)>{words::BACK}</button>
         </div>
     }
     .into_any()
@@ -78,14 +80,9 @@ pub(crate) fn next_steps(day: Day) -> AnyView {
     let harder: Vec<_> =
         harder.filter_map(|part| exercise_link(part, "", web_shop::words::name(part).into())).collect();
     let onward = view! { <a class="button primary" href=href(&canvas)>{words::TO_CANVAS}</a> };
-    let again = move |_| day.open_chapter(0);
     view! {
-        <p class="day-result" role="status">{words::result(day.survival(), day.is_shared())}". "
-            {words::credit(day.survival(), day.is_shared())}"."</p>
-        <p class="day-actions">
-            {is_reachable(&canvas).then_some(onward)}
-            <button class="button-plain" type="button" on:click=again>{words::BACK}</button>
-        </p>
+        <p class="day-result" role="status">{words::result(day.survival(), day.is_shared())}"."</p>
+        {is_reachable(&canvas).then(|| view! { <p class="day-actions">{onward}</p> })}
         <p class="day-levels">{words::LIMITS}" "{(!harder.is_empty()).then_some(words::SECOND_LEVELS)}" "{harder}</p>
         {real_clients(lineup.file())}
     }

@@ -1,6 +1,7 @@
 //! The open chapter, in its three acts: the trouble, the decision, and what comes of it.
 
 use kafka_lab_model::seam::Part;
+use kafka_lab_parts::attack::ensemble::Judgement;
 use kafka_lab_parts::round::{Stop, has_round, with_names};
 use leptos::prelude::*;
 
@@ -30,7 +31,7 @@ pub(crate) fn text(day: Day, index: usize, judged: &Judged, act: Act) -> AnyView
     match (act, &judged.stop) {
         (Act::Deciding, Some(stop)) if day.is_open_to_hand(stop.board.part()) => choice(day, stop),
         (Act::Deciding, Some(stop)) => shown_call(day, judged, stop),
-        _ => progress(day, index, act),
+        _ => progress(day, index, judged.judgement.clone(), act),
     }
 }
 
@@ -80,20 +81,25 @@ fn edit_button(day: Day, part: Part) -> AnyView {
     view! { <button class="button-plain" type="button" on:click=move |_| day.edit(part)>{label}</button> }.into_any()
 }
 
+/// A harmless decision by hand gets the same verdict as in its round.
+fn verdict(day: Day, index: usize, judgement: &Judgement) -> AnyView {
+    if let Some(harm) = &judgement.harm {
+        let harm = with_code(&with_names(&harm.text));
+        return view! { <div class="verdict"><p>{harm}</p>{blame(day, judgement)}</div> }.into_any();
+    }
+    let (first, told) = match day.hand_answer(index) {
+        Some((stop, answer)) => (by_hand::words::NO_HARM, by_hand::words::harmless(&stop.board, &answer)),
+        None => (words::KEPT, day.chapter(index).promise),
+    };
+    view! { <p class="verdict right"><span><strong>{first}</strong>" "{told}</span></p> }.into_any()
+}
+
 /// While a clip plays, and after the last.
-fn progress(day: Day, index: usize, act: Act) -> AnyView {
-    let promise = day.chapter(index).promise;
+fn progress(day: Day, index: usize, judgement: Judgement, act: Act) -> AnyView {
     let is_over = Memo::new(move |_| act == Act::After && day.is_clip_over.get());
-    let told = move || match day.failure().filter(|_| is_over.get()) {
-        Some(failure) => {
-            let harm = failure.harm.as_ref().map(|harm| with_code(&with_names(&harm.text)));
-            view! { <div class="verdict"><p>{harm}</p>{untrack(|| blame(day, &failure))}</div> }.into_any()
-        }
-        None if is_over.get() => {
-            view! { <p class="verdict right"><span><strong>{words::KEPT}</strong>{promise.clone()}</span></p> }
-                .into_any()
-        }
-        None => view! { <p>{words::PROMISE}{promise.clone()}</p> }.into_any(),
+    let told = move || match is_over.get() {
+        true => untrack(|| verdict(day, index, &judgement)),
+        false => view! { <p>{words::PROMISE}{day.chapter(index).promise}</p> }.into_any(),
     };
     let blamed = move || day.failure().and_then(|failure| failure.blamed.first().copied());
     let label = move || match blamed() {

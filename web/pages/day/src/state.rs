@@ -49,7 +49,7 @@ impl Judged {
 }
 
 /// An answer, with the stop that it was given at.
-type HandDecision = (Arc<Stop>, Answer);
+pub(crate) type HandDecision = (Arc<Stop>, Answer);
 
 #[derive(Clone, Copy)]
 pub(crate) struct Day {
@@ -191,6 +191,12 @@ impl Day {
         let stop = self.judged(index).and_then(|judged| judged.stop);
         self.is_open_to_hand(part)
             && stop.is_some_and(|stop| stop.board.part() == part && Some(&stop.board) == board.as_ref())
+    }
+
+    /// The chapter's answer by hand, unless code or Kafka decided.
+    pub(crate) fn hand_answer(self, index: usize) -> Option<HandDecision> {
+        let (stop, answer) = self.hands.read_value()[index].clone()?;
+        self.is_by_hand(index, stop.board.part()).then_some((stop, answer))
     }
 
     pub(crate) fn was_decided_by_hand(self, part: Part) -> bool {

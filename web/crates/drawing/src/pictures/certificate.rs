@@ -13,9 +13,11 @@ const WIDTH: f64 = 380.0;
 const MARGIN: f64 = 6.0;
 const LEFT: f64 = 20.0;
 const BAND: f64 = 44.0;
-const ROW: f64 = 47.0;
-const LOG_X: f64 = 72.0;
-const CELL: f64 = 17.0;
+/// A trial takes one line, so that a phone shows them all at once.
+const ROW: f64 = 22.0;
+const TITLE_X: f64 = 62.0;
+const LOG_X: f64 = 260.0;
+const CELL: f64 = 15.0;
 
 #[derive(Clone, Debug)]
 pub struct Certificate {
@@ -56,12 +58,12 @@ impl Certificate {
 
 impl Trial {
     fn shape(&self, top: f64) -> Shape {
-        let records = rect(LOG_X, 20.0, WIDTH - 2.0 * LEFT - LOG_X, CELL);
+        let records = rect(LOG_X, 0.0, WIDTH - 2.0 * LEFT - LOG_X, CELL);
         let pitch = (records.width / self.keys.len().max(1) as f64).min(CELL + 2.0);
         let shape = Shape::new(self.time.clone(), point(LEFT, top), "cv-consumer")
             .path("M1 8l4 4l8 -9", "wire-line")
-            .text(label(22.0, 12.0, self.time.clone(), "quiet").styled(TextStyle::Offset))
-            .text(label(LOG_X, 12.0, self.title.clone(), "").styled(TextStyle::Body));
+            .text(label(18.0, 12.0, self.time.clone(), "quiet").styled(TextStyle::Offset))
+            .text(label(TITLE_X, 12.0, self.title.clone(), "").styled(TextStyle::Body));
         (0u16..).zip(&self.keys).fold(log::narrow_track(shape, records), |shape, (index, key)| {
             let area = rect(LOG_X + pitch * f64::from(index), records.y, pitch * 0.88, CELL);
             Record::small(KeyColours::USUAL, key.as_deref()).draw(shape, area)
