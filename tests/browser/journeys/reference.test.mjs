@@ -52,5 +52,9 @@ test("answers survive a reload, and missed questions can be tried again from the
   await page.getByRole("link", { name: "Back to your review" }).click();
   await page.getByText("0 of 2 right").waitFor();
   assert.equal(await page.locator(".review-missed li").count(), 1);
+  await page.locator(".review-missed h2:focus").waitFor();
+  const { y } = await page.locator(".review-missed li").boundingBox();
+  assert.ok(y > 0 && y < page.viewportSize().height, "the missed question is in view");
+  assert.deepEqual((await page.locator("main").innerText()).match(/of \d+ scenes/g), ["of 13 scenes"]);
   await closeClean(page);
 });

@@ -15,6 +15,8 @@ pub const RECORDING: &str = "recording";
 pub const FROM: &str = "from";
 /// Opens a scene at the first step that the learner still has to do.
 pub const RESUME: &str = "resume";
+/// Opens the review at the questions to try again.
+pub const MISSED: &str = "missed";
 /// Opens a brief at its configuration files.
 pub const FILES: &str = "files";
 

@@ -8,7 +8,7 @@ use web_platform::links::{href, is_reachable};
 use web_platform::parts::{Standing, Store, has_level_one};
 use web_platform::progress::Progress;
 use web_platform::progress_file::words::{CAN_BE_CLEARED, OPEN};
-use web_platform::query::FROM;
+use web_platform::query::{FROM, MISSED, flag};
 use web_platform::route::{REVIEW, Route};
 use web_platform::words::scene::NEXT_SCENE;
 
@@ -19,7 +19,7 @@ pub fn summary(progress: Progress) -> String {
 
 /// What has been read, built and survived, which are separate achievements.
 pub fn tally(progress: Progress) -> AnyView {
-    let scenes = progress.path().stops().into_iter().filter_map(Stop::scene).filter(|it| *it != SceneId::CANVAS);
+    let scenes = progress.path().stops().into_iter().filter_map(Stop::scene);
     let (read, all) = (scenes.clone().filter(|scene| progress.is_read(*scene)).count(), scenes.count());
     let standings = Part::ALL.map(|part| (part, Standing::of(part, Store::new(), progress)));
     let built = standings.iter().filter(|(_, standing)| *standing == Standing::Built).count();
@@ -104,6 +104,7 @@ pub fn BackupNote() -> impl IntoView {
 /// The way back, for a learner who came to a step to try its question again.
 pub fn back_to_review() -> Option<AnyView> {
     let route = Route::parse(&window().location().hash().ok()?);
+    let review = Route::Review { query: flag(MISSED) };
     (route.query()?.get(FROM)? == REVIEW)
-        .then(|| view! { <p><a href=href(&Route::review())>{words::BACK_TO_REVIEW}</a></p> }.into_any())
+        .then(|| view! { <p><a href=href(&review)>{words::BACK_TO_REVIEW}</a></p> }.into_any())
 }

@@ -10,14 +10,15 @@ use crate::my_kafka::MyKafka;
 use web_platform::content::with_file;
 use web_platform::course::{SceneId, Stop, words};
 use web_platform::designs::of_brief;
-use web_platform::focus::focus;
+use web_platform::dom::find;
+use web_platform::focus::{focus, focus_without_scrolling};
 use web_platform::links::href;
 use web_platform::progress::{Answer, Progress};
-use web_platform::query::{DESIGN, FILES, FROM, OWN_BRIEF, flag};
+use web_platform::query::{DESIGN, FILES, FROM, MISSED, OWN_BRIEF, flag};
 use web_platform::route::{Query, REVIEW, Route};
 use web_platform::storage::Keep;
 use web_widgets::command::{command, words as command_words};
-use web_widgets::contents::{ContinueButton, summary, tally};
+use web_widgets::contents::{ContinueButton, tally};
 
 const QUESTIONS_AT_A_TIME: usize = 3;
 
@@ -26,11 +27,11 @@ pub(crate) fn page(query: Query) -> AnyView {
     with_file(ReviewText::FILE, move |text: Arc<ReviewText>| {
         let (cards, commands) = (cards(&text), commands(&text));
         let (questions, shown) = (Arc::clone(&text), RwSignal::new(QUESTIONS_AT_A_TIME));
+        if query.get(MISSED).is_some() {
+            request_animation_frame(|| request_animation_frame(go_to_missed));
+        }
         view! {
-            <p class="review-row">
-                <span>{move || summary(progress)}</span>
-                {move || progress.next_step().map(|_| view! { <ContinueButton/> })}
-            </p>
+            {move || progress.next_step().map(|_| view! { <p class="review-row"><ContinueButton/></p> })}
             {move || tally(progress)}
             <MyKafka query=query.clone()>
                 <div class="review">{move || vec![designs(&text, progress), next_steps(&text, progress)]}</div>
@@ -40,6 +41,14 @@ pub(crate) fn page(query: Query) -> AnyView {
         }
         .into_any()
     })
+}
+
+/// Call it once the app has moved the focus to the page's heading.
+fn go_to_missed() {
+    if let Some(heading) = find(".review-missed h2") {
+        heading.scroll_into_view();
+        focus_without_scrolling(&heading);
+    }
 }
 
 fn cards(text: &ReviewText) -> AnyView {
@@ -109,8 +118,12 @@ fn missed(text: &ReviewText, progress: Progress, shown: RwSignal<usize>) -> AnyV
     let more = (missed.len() > count)
         .then(|| view! { <button class="button" type="button" on:click=show_more>{words::MORE_QUESTIONS}</button> });
     missed.truncate(count);
-    view! { <section class="review-missed"><h2>{words::MISSED}</h2><p>{score}</p><ul>{missed}</ul>{more}</section> }
-        .into_any()
+    view! {
+        <section class="review-missed">
+            <h2 tabindex="-1">{words::MISSED}</h2><p>{score}</p><ul>{missed}</ul>{more}
+        </section>
+    }
+    .into_any()
 }
 
 fn missed_question(progress: Progress, scene: SceneId, link: &StepLink, question: &str) -> AnyView {
