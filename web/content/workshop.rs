@@ -4,6 +4,7 @@ use kafka_lab_analysis::words::sentence_case;
 use kafka_lab_parts::{Part, rule_owner};
 
 pub(super) const PROMISES: &str = "Your code must keep these promises";
+pub(super) const BUILT: &str = "You have built this part. Your code kept these promises";
 pub(super) const KEPT: &str = "Kept: ";
 pub(super) const BROKEN: &str = "Broken: ";
 pub(super) const START_FROM: &str = "Start from";

@@ -53,3 +53,28 @@ test("a harmful cut is played to its harm, a myth gets its run, and the decision
   await page.getByText("Decision 1 of 3").first().waitFor();
   await closeClean(page);
 });
+
+test("a round that was saved with an older script keeps its answers", async () => {
+  const page = await open("#/contents");
+  const saved = "work 1 1799510645568 d343a87b\n7 3 0\n0 0 0 10\nfba2703f 31 0 0 10\n5c729406 42 0 0 10\nc538a754 2";
+  await page.evaluate((text) => localStorage.setItem("kafka-lab.work.challenge.04.by-hand", text), saved);
+  await page.goto(`${lab.address}#/04/by-hand`);
+  await reason(page, RIGHT_REASON).click();
+  await page.getByText("You needed 3 corrections").waitFor();
+  await closeClean(page);
+});
+
+test("a part that was built shows its promises as kept on the next visit, until its code changes", async () => {
+  const page = await open("#/03/build");
+  const kept = page.locator(".workshop > .conditions .holds");
+  await page.getByRole("button", { name: "Write the code" }).click();
+  await editor(page).fill("fn partition_for_key(hash, partitions) { (hash & 0x7fffffff) % partitions }");
+  await button(page, "Attack it").click();
+  await page.getByText("Your code kept every promise").first().waitFor();
+  await page.reload();
+  await page.getByText("You have built this part").waitFor();
+  assert.equal(await kept.count(), 3);
+  await editor(page).fill("fn partition_for_key(hash, partitions) { 0 }");
+  await kept.first().waitFor({ state: "detached" });
+  await closeClean(page);
+});

@@ -105,9 +105,11 @@ fn Build(lab: Lab, scene: SceneId, part: Part, route: Signal<Route>, text: Build
 
 #[component]
 fn Promises(shop: Workshop) -> impl IntoView {
+    let has_passed = Memo::new(move |_| shop.attacking.read().is_none() && shop.has_code_passed());
     let item = move |(index, promise)| {
         let (class, sign, label) = match shop.verdict.get().as_deref() {
             Some(Verdict::Passed(_)) => ("holds", "\u{2713}", words::KEPT),
+            None if has_passed.get() => ("holds", "\u{2713}", words::KEPT),
             Some(Verdict::Refuted(refutation)) if refutation.promise == index => ("missed", "\u{2717}", words::BROKEN),
             _ => ("", "\u{b7}", ""),
         };
@@ -118,9 +120,10 @@ fn Promises(shop: Workshop) -> impl IntoView {
             </li>
         }
     };
+    let is_built = move || shop.verdict.read().is_none() && has_passed.get() && shop.is_built();
     let promises = move || shop.attack_level().promises(shop.part);
     view! {
-        <p class="kicker">{words::PROMISES}</p>
+        <p class="kicker">{move || if is_built() { words::BUILT } else { words::PROMISES }}</p>
         <ul class="conditions">{move || promises().into_iter().enumerate().map(item).collect_view()}</ul>
     }
 }

@@ -122,6 +122,17 @@ impl Workshop {
         self.progress.is_solved(self.scene, BUILD_STEP) || level == 0 && self.progress.is_solved(self.scene, LEVEL_ONE)
     }
 
+    /// Whether the code in the editor has passed this level before, even on an earlier visit.
+    pub(super) fn has_code_passed(self) -> bool {
+        let (saved, source) = (self.store.read(self.part), self.source.read());
+        let level_one = saved.level_one.filter(|_| !self.is_last_level());
+        [saved.passed, level_one].into_iter().flatten().any(|code| code == *source)
+    }
+
+    pub(super) fn is_built(self) -> bool {
+        Standing::of(self.part, self.store, self.progress) == Standing::Built
+    }
+
     /// The learner's own code stays in the editor. Chosen lines and starting points give way to the level's.
     pub(super) fn go_to_level(self, level: usize) {
         self.level.set(level);
@@ -164,8 +175,8 @@ impl Workshop {
 
     /// Whether seeing the solution would cost the learner the credit for this part.
     pub(super) fn is_at_stake(self) -> bool {
-        let is_built = Standing::of(self.part, self.store, self.progress) == Standing::Built;
-        self.is_last_level() && !(is_built || self.was_revealed() || self.progress.is_solved(self.scene, BUILD_STEP))
+        self.is_last_level()
+            && !(self.is_built() || self.was_revealed() || self.progress.is_solved(self.scene, BUILD_STEP))
     }
 
     /// Whether a pass of the code in the editor would be the learner's own.
