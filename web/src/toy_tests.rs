@@ -144,3 +144,22 @@ fn a_toy_starts_over_at_its_limit() {
     let mut before = lengths.next().flatten();
     assert!(lengths.any(|now| now < std::mem::replace(&mut before, now)));
 }
+
+#[test]
+fn a_hand_that_is_slow_to_react_still_wins_within_45_seconds() {
+    const REACTION_MS: i64 = 700;
+    let wait = |game: &mut Game, ms: i64| (0..ms / FRAME_MS).for_each(|_| _ = game.advance(FRAME_MS));
+    for (name, mut game) in games() {
+        let mut elapsed_ms = 0;
+        while !game.goal().is_won() {
+            let wanted = game.winning_move();
+            wait(&mut game, REACTION_MS);
+            if wanted.is_some_and(|text| game.make(&text)) {
+                wait(&mut game, REACTION_MS);
+                elapsed_ms += REACTION_MS;
+            }
+            elapsed_ms += REACTION_MS;
+            assert!(elapsed_ms <= 45_000, "{name}");
+        }
+    }
+}

@@ -197,7 +197,8 @@ impl Game {
         has_moved
     }
 
-    fn winning_move(&self) -> Option<String> {
+    #[must_use]
+    pub fn winning_move(&self) -> Option<String> {
         let judge = self.judge();
         let apt = self.toy.win.iter().filter(|it| judge.holds(&it.when));
         apt.map(|it| self.fill_text(&it.make)).find(|text| self.offers(text))

@@ -36,7 +36,7 @@ pub struct Stage {
     pub(crate) slots: Vec<(Slot, Bounds)>,
     pub(crate) close_up: Option<close_up::Fit>,
     /// The records in a close-up.
-    pub(crate) records: Vec<RecordLocation>,
+    pub records: Vec<RecordLocation>,
     /// A control has no room.
     pub(crate) is_cramped: bool,
 }
