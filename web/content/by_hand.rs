@@ -49,12 +49,14 @@ pub fn task(board: &Board) -> String {
     let name = &board.machine;
     match board.question() {
         Question::HighWatermark { .. } => {
-            "You are the leader. Drag the high watermark as far as you can, but only past records that would survive your \
-             crash.".into()
+            "You are the leader. Drag the high watermark as far as you can, but only past records that would survive \
+             your crash."
+                .into()
         }
         Question::ChooseLeader { .. } => {
             "You are the controller, and the leader is silent. Elect a live broker that has every committed record, if \
-             there is one.".into()
+             there is one."
+                .into()
         }
         Question::HandleWrite { .. } => {
             "You are the leader. Acknowledge this write as soon as it has what its acks setting asks for. Refuse it if \
@@ -67,7 +69,10 @@ pub fn task(board: &Board) -> String {
                 .into()
         }
         Question::TruncateTo { .. } => {
-            format!("You are {name}. Cut off what you know your new leader lacks, but don't risk an acknowledged record.")
+            format!(
+                "You are {name}. Cut off what you know your new leader lacks, but don't risk an \
+                 acknowledged record."
+            )
         }
         Question::AssignPartitions { members, .. } => {
             let newcomer = members.iter().zip(&board.peers).find(|(member, _)| member.owned.is_empty());
@@ -254,7 +259,8 @@ fn facts(board: &Board, question: &Question) -> String {
             let latest = producer.as_ref().and_then(|it| Some((it.epoch, it.recent.last()?.1)));
             let latest = latest.map_or("none".to_owned(), |(epoch, last)| format!("epoch {epoch} and sequence {last}"));
             format!(
-                "The batch, {written}, has epoch {epoch} and sequence {first_sequence}. Your latest from its producer id had {latest}."
+                "The batch, {written}, has epoch {epoch} and sequence {first_sequence}. Your latest \
+                 from its producer id had {latest}."
             )
         }
         _ => String::new(),
