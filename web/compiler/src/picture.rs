@@ -128,6 +128,8 @@ pub struct PictureText {
     pub since: Option<String>,
     /// The close-up's switches replay the run from `since`.
     pub has_switches: bool,
+    /// An exercise whose scene has its clients beside three brokers or more. It does the same if its box allows.
+    pub has_flanks: bool,
     /// The moment at which its step begins.
     pub step_start: usize,
     pub moments: Range<usize>,

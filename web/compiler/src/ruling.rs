@@ -100,6 +100,8 @@ fn mark(frame: &mut Frame, at: Endpoint, text: &str) {
     if !has_log && frame.actors.iter().all(|actor| actor.id != at) {
         return;
     }
+    // Messages that are held would touch it.
+    frame.messages.clear();
     frame.picture.quiet.retain(|node| *node != at);
     frame.picture.spoken.push(format!("{}.", sentence_case(text.to_owned())));
     frame.picture.verdicts = vec![Verdict {

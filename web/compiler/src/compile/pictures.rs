@@ -64,7 +64,10 @@ pub(super) fn assign(
     let summary = summary.map(|table| of_summary(&table, run, sources, &by_name)).transpose();
     text.summary = summary.map_err(|problem| format!("scene.toml, [summary]: {problem}"))?;
     if let Some(practice) = practice {
-        text.exercise_pictures = of_exercises(text, practice, &mut tables)?;
+        let stops = Vec::from_iter(text.beats.iter().flat_map(|beat| &beat.pictures));
+        let on_stage = stops.iter().filter(|picture| picture.view == View::default()).count();
+        let has_flanks = run.world_at(run.len()).brokers.len() > 2 && 2 * on_stage > stops.len();
+        text.exercise_pictures = of_exercises(text, practice, has_flanks, &mut tables)?;
     }
     tables.keys().next().map_or(Ok(()), |name| Err(located(name, "no step, stop or exercise has this name")))
 }
@@ -170,11 +173,12 @@ fn of_summary(
 fn of_exercises(
     text: &SceneText,
     practice: &PracticeText,
+    has_flanks: bool,
     tables: &mut Tables,
 ) -> Result<Vec<(String, PictureText)>, String> {
     let summary = text.summary.as_ref().filter(|_| !tables.contains_key("practice"));
     let ideas = summary.map(|summary| summary.picture.ideas.clone()).unwrap_or_default();
-    let base = of_other_run("practice", &PictureText { ideas, ..PictureText::default() }, tables)?;
+    let base = of_other_run("practice", &PictureText { ideas, has_flanks, ..PictureText::default() }, tables)?;
     let has_run = |kind| !matches!(kind, PartKind::Production | PartKind::Myths | PartKind::Card);
     let parts = text.parts.iter().filter(|part| has_run(part.kind)).map(|part| part.id.clone());
     let names = parts.chain(practice.myths.iter().map(|myth| format!("myth-{}", myth.id)));
@@ -212,6 +216,7 @@ impl Table {
             has_switches: self.switches.unwrap_or(base.has_switches),
             caption: None,
             button: self.button.clone(),
+            has_flanks: base.has_flanks,
             step_start: base.step_start,
             moments: base.moments.clone(),
         }

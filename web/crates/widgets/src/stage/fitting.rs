@@ -21,6 +21,7 @@ pub(super) struct Fitting {
     planned: Vec<Fit>,
     /// Chosen once for the whole storyboard.
     flanks: Flanks,
+    exercise_flanks: Option<Flanks>,
     /// What the current picture's stop names.
     mentions: Mentions,
 }
@@ -30,6 +31,7 @@ impl Fitting {
         self.fit = None;
         self.planned.clear();
         self.flanks = Flanks::default();
+        self.exercise_flanks = None;
     }
 
     /// The view to lay out the second frame with.
@@ -39,9 +41,23 @@ impl Fitting {
         if is_of_step && self.planned.is_empty() {
             self.plan(playback, view);
         }
-        let view = View { flanks: if is_of_step { self.flanks } else { Flanks::default() }, ..view.clone() };
+        let flanks = if is_of_step { self.flanks } else { self.flanks_of_exercise(playback, frames[1], view) };
+        let view = View { flanks, ..view.clone() };
         let fit = self.next_fit(playback, frames, &view);
         View { fit, mentions: self.mentions.clone(), ..view }
+    }
+
+    /// An exercise keeps the arrangement of its scene's steps.
+    fn flanks_of_exercise(&mut self, playback: Playback, frame: &Frame, view: &View) -> Flanks {
+        let is_wanted = !view.is_small() && playback.picture().is_some_and(|picture| picture.has_flanks);
+        if !is_wanted || frame.actors.is_empty() {
+            return Flanks::default();
+        }
+        *self.exercise_flanks.get_or_insert_with(|| {
+            let frame = playback.frame_at_stop().unwrap_or_else(|| frame.clone());
+            let stop = Stop { frame, answer: None, mentions: Mentions::default() };
+            Flanks::of_stops(&[stop], &View { has_buttons: true, scroll_px: None, ..view.clone() })
+        })
     }
 
     /// Keeps the proportions for as long as a step shows the same things, and makes room for its next stop in advance.

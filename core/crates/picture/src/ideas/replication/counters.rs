@@ -124,7 +124,7 @@ pub(super) fn epoch_check(context: &Context<'_>, _: &[&str], frame: &mut Frame) 
     if is_refused {
         let headline = match latest.filter(|latest| sent < *latest) {
             Some(latest) => format!("refused: {sent} is older than {latest}"),
-            None => format!("refused: epoch {sent} is too old"),
+            None => "refused".to_owned(),
         };
         write.show(frame, write.verdict(headline, ErrorCode::InvalidProducerEpoch.name().into(), Tone::Danger));
     }

@@ -235,7 +235,7 @@ fn add_figures(drawing: &mut Drawing, group: &Rebalance, area: Bounds) {
         let tone = match () {
             () if name == SECOND_ROUND => "tone-transaction loud",
             () if is_zero => "tone-good loud",
-            () => "tone-danger loud",
+            () => "tone-warning loud",
         };
         let (key, value) = (format!("figure/{name}"), label(0.0, 0.0, value, tone));
         drawing.add(if area.height < FIGURES {
@@ -394,7 +394,7 @@ fn add_chart(drawing: &mut Drawing, group: &Rebalance, area: Bounds) {
         }
         chart = chart
             .text(label(-6.0, y + 11.0, lane.partition.index.to_string(), "quiet").right_aligned())
-            .text(label(right, y + 11.0, lane.unread().unwrap_or_default(), "cv-danger").right_aligned());
+            .text(label(right, y + 11.0, lane.unread().unwrap_or_default(), "cv-warning").right_aligned());
     }
     let title = group.changes.is_empty().then(|| (group.period.start, "who was reading, over time".to_owned()));
     // Each change begins a new count.
