@@ -39,10 +39,12 @@ pub(super) fn confirmed(fix: &Fix) -> String {
 pub(super) fn hint(Fix { says, effect, opens, .. }: &Fix) -> String {
     match effect {
         Effect::Closed if let Some(harm) = opens => {
-            format!("{says}. That closes this hole, but opens another: {harm}.")
+            format!("{says}. That prevents this failure, but allows another: {harm}.")
         }
         Effect::Kept => format!("{says}. That keeps this promise."),
-        Effect::Closed => format!("{says}. That closes this hole, but there is another."),
+        Effect::Closed => {
+            format!("{says}. That prevents this failure, but the promise can still break in another way.")
+        }
         Effect::Changed { figure, from, to, .. } => {
             format!("{says}. Then {figure} goes from {from} to {to}, which is still too high.")
         }
@@ -63,7 +65,7 @@ pub(super) fn would_break(numbers: &[usize]) -> String {
 pub(super) fn effect(effect: &Effect) -> String {
     match effect {
         Effect::Kept => "Fixed since the last attack.".to_owned(),
-        Effect::Closed => "That hole is closed, but the attack found another.".to_owned(),
+        Effect::Closed => "That failure is fixed, but the attack found another.".to_owned(),
         Effect::Changed { figure, from, to, is_better } => {
             format!("{}: {figure} went from {from} to {to}.", if *is_better { "Better" } else { "Worse" })
         }

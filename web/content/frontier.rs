@@ -30,8 +30,8 @@ pub(super) fn is_beaten(name: &str, has_trade_offs: bool) -> String {
         false => " Choose it and switch, and the lab looks for trade-offs from there.",
     };
     format!(
-        "\u{201c}{name}\u{201d} keeps them too, and beats yours without being worse in cost, latency or failures \
-         survived.{others}"
+        "The design \u{201c}{name}\u{201d} also keeps every promise. It is better than yours in cost, latency or \
+         failures survived, and worse in none of them.{others}"
     )
 }
 

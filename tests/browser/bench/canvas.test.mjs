@@ -56,7 +56,7 @@ for (const [name, options] of Object.entries({ "a desktop": {}, "a phone's scree
     const [status, others] = [page.locator(".canvas-status"), page.getByRole("group", { name: "Other designs" })];
     const attackMs = await timeUntil(button(page, "Attack this design"), ".canvas-status", "kept");
     const firstMs = await timeUntil(status, ".canvas-frontier", "yours");
-    const lastMs = firstMs + await timeUntil(status, ".canvas-frontier", "keeps them too,");
+    const lastMs = firstMs + await timeUntil(status, ".canvas-frontier", "also keeps every promise");
     await others.getByRole("button", { name: /^one zone:/ }).locator("text").click();
     const duelMs = await timeUntil(button(others, "Compare the two"), ".canvas", "Predict one gain");
     const taskMs = Math.round(await page.evaluate(() => window.longestTaskMs));

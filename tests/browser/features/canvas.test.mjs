@@ -29,7 +29,7 @@ test("the payments brief is solved, surprise and all, and ends in a one-page dec
   await configure(page, "destination-0", { write: "upsert by id" });
   assert.deepEqual(await attack(page), ["durable"]);
   assert.deepEqual(await page.locator(".canvas-effect").allTextContents(),
-    ["That hole is closed, but the attack found another.", ...Array(3).fill("Fixed since the last attack.")]);
+    ["That failure is fixed, but the attack found another.", ...Array(3).fill("Fixed since the last attack.")]);
   await configure(page, "topic-0", { "min.insync.replicas": "2" });
   assert.deepEqual(await attack(page), []);
   assert.match(await row(page, "durable").textContent(), /How it was checked.*all [\d,]+ states.*Limits: 2 failures/);
