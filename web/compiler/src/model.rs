@@ -311,6 +311,8 @@ pub struct Ask {
     pub wrong: Vec<WrongText>,
     /// The answer can't be worked out, so it isn't scored.
     pub is_guess: bool,
+    /// Goes up when a question of the course gets another subject or answer.
+    pub revision: u8,
     /// Only a teacher's question has one.
     pub edition: Option<Edition>,
 }

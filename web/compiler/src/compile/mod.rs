@@ -77,6 +77,8 @@ struct AskSettings {
     because: Option<String>,
     #[serde(default)]
     guess: bool,
+    #[serde(default)]
+    revision: u8,
 }
 
 /// A scene as it is read: what is needed at once, and what is needed when the learner comes to it.
@@ -353,6 +355,7 @@ fn beat(section: prose::Section, ask: Option<&AskSettings>) -> Result<BeatText, 
                 because: Ask::NO_EVENT,
                 wrong,
                 is_guess: settings.guess,
+                revision: settings.revision,
                 edition: None,
             })
         }

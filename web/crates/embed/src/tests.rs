@@ -227,10 +227,11 @@ fn links_stay_within_what_the_host_embedded() {
 
 #[test]
 fn a_version_1_attempt_round_trips_and_damage_is_refused() {
-    let (scene, text) = (SceneId::from_slug("04").unwrap(), "1;04;told;110;f,c:build,w:a:-1,r:b:4,s:c;");
+    let (scene, text) = (SceneId::from_slug("04").unwrap(), "1;04;told;110;f,c:build,w:a:-1,r:b:4,s:c,w:d:2:1;");
     let mut saved = SavedAttempt::decode(text, scene).unwrap();
     assert_eq!(saved.bookmark, Bookmark { step: "told".to_owned(), seen: vec![true, true, false] });
-    assert_eq!(Some(&saved.answers), Attempt::parse("1 finished solved:build wrong:a:-1 right:b:4 shown:c").as_ref());
+    let answers = Attempt::parse("1 finished solved:build wrong:a:-1 right:b:4 shown:c wrong:d:2:1");
+    assert_eq!(Some(&saved.answers), answers.as_ref());
     saved.work = vec![("part.04".into(), "fn f() {\n  \"é;\"\n}".into()), ("part.04.note".into(), String::new())];
     let full = saved.encode();
     assert_eq!(SavedAttempt::decode(&full, scene).as_ref(), Some(&saved));

@@ -3,7 +3,7 @@
 
 mod along;
 mod announcing;
-mod answers;
+pub mod answers;
 mod asking;
 mod bar;
 mod column;

@@ -25,6 +25,23 @@ fn saved_id(beat: &BeatText, attempt: &Attempt) -> Option<String> {
     Some(earlier_id.cloned().unwrap_or(id))
 }
 
+/// The first answer, whichever revision of the question it was given to.
+#[must_use]
+pub fn scored_answer(beat: &BeatText, attempt: &Attempt) -> Option<Answer> {
+    attempt.answers.get(&saved_id(beat, attempt)?).copied()
+}
+
+/// `None` while the question is open. A wrong answer to another question is shown without its value.
+#[must_use]
+pub fn shown_answer(beat: &BeatText, attempt: &Attempt) -> Option<Answer> {
+    let (ask, id) = (beat.ask.as_ref()?, saved_id(beat, attempt)?);
+    let is_inherited = beat.replaces.as_ref() == Some(&id) && !attempt.retries.contains_key(&id);
+    match attempt.latest(&id)? {
+        Answer::Wrong { revision, .. } if is_inherited || revision != ask.revision => Some(Answer::Shown),
+        answer => Some(answer),
+    }
+}
+
 impl Steps {
     fn with_saved<T>(self, beat: usize, read: impl FnOnce(&Attempt, &str) -> Option<T>) -> Option<T> {
         let attempt = self.attempt.read();
@@ -33,19 +50,13 @@ impl Steps {
     }
 
     pub(super) fn first_answer(self, beat: usize) -> Option<Answer> {
-        self.with_saved(beat, |attempt, id| attempt.answers.get(id).copied())
+        let attempt = self.attempt.read();
+        self.beat(beat, |beat| scored_answer(beat, &attempt))?
     }
 
-    /// `None` while the question is open.
     pub(super) fn answer(self, beat: usize) -> Option<Answer> {
-        let replaced = self.beat(beat, |beat| beat.replaces.clone())?;
-        self.with_saved(beat, |attempt, id| match attempt.latest(id)? {
-            // A wrong answer to another question keeps its score, but its value means nothing here.
-            Answer::Wrong(_) if replaced.as_deref() == Some(id) && !attempt.retries.contains_key(id) => {
-                Some(Answer::Shown)
-            }
-            answer => Some(answer),
-        })
+        let attempt = self.attempt.read();
+        self.beat(beat, |beat| shown_answer(beat, &attempt))?
     }
 
     /// Whether the question has been asked again.

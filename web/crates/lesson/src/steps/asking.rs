@@ -48,9 +48,10 @@ impl Steps {
     /// Saves the answer, and plays what decides it. `None` stands for "Show me".
     pub(super) fn judge(self, beat: usize, answer: Option<i64>) {
         let Some(piece) = self.stretch(beat, |stretch| stretch.before) else { return };
+        let revision = self.beat(beat, |beat| Some(beat.ask.as_ref()?.revision)).flatten().unwrap_or_default();
         let saved = match answer {
             Some(value) if self.verdict(beat, answer).is_some_and(|verdict| verdict.is_right()) => Answer::Right(value),
-            Some(value) => Answer::Wrong(value),
+            Some(value) => Answer::Wrong { value, revision },
             None => Answer::Shown,
         };
         self.save_answer(beat, saved);

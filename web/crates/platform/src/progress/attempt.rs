@@ -1,5 +1,6 @@
 //! Everything that a learner has done in one scene, as one value with a short text form:
 //! `2 finished solved:repair right:queue:4 wrong:keep:8 shown:replay again:replay again-right:keep:7`.
+//! A wrong answer to a revised question ends with the revision: `wrong:keep:8:1`.
 
 use std::fmt;
 
@@ -24,7 +25,11 @@ pub struct Attempt {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Answer {
     Right(i64),
-    Wrong(i64),
+    /// The value only means something to the revision of the question that it was given to.
+    Wrong {
+        value: i64,
+        revision: u8,
+    },
     /// The learner pressed "Show me".
     Shown,
 }
@@ -32,7 +37,7 @@ pub enum Answer {
 impl Answer {
     pub fn value(self) -> Option<i64> {
         match self {
-            Answer::Right(value) | Answer::Wrong(value) => Some(value),
+            Answer::Right(value) | Answer::Wrong { value, .. } => Some(value),
             Answer::Shown => None,
         }
     }
@@ -41,10 +46,10 @@ impl Answer {
         matches!(self, Answer::Right(_))
     }
 
-    fn parse(kind: &str, value: Option<i64>) -> Option<Answer> {
+    fn parse(kind: &str, value: Option<i64>, revision: u8) -> Option<Answer> {
         match kind {
             "right" => value.map(Answer::Right),
-            "wrong" => value.map(Answer::Wrong),
+            "wrong" => value.map(|value| Answer::Wrong { value, revision }),
             "shown" => Some(Answer::Shown),
             _ => None,
         }
@@ -53,7 +58,8 @@ impl Answer {
     fn item(self, step: &str) -> String {
         match self {
             Answer::Right(value) => format!("right:{step}:{value}"),
-            Answer::Wrong(value) => format!("wrong:{step}:{value}"),
+            Answer::Wrong { value, revision: 0 } => format!("wrong:{step}:{value}"),
+            Answer::Wrong { value, revision } => format!("wrong:{step}:{value}:{revision}"),
             Answer::Shown => format!("shown:{step}"),
         }
     }
@@ -69,6 +75,7 @@ impl Attempt {
             let mut fields = item.split(':');
             let (kind, id) = (fields.next().unwrap_or_default(), fields.next().unwrap_or_default().to_owned());
             let value = fields.next().and_then(|value| value.parse().ok());
+            let revision = fields.next().and_then(|revision| revision.parse().ok()).unwrap_or(0);
             match kind {
                 "finished" => attempt.is_finished = true,
                 "solved" => attempt.solved.push(id),
@@ -79,8 +86,8 @@ impl Attempt {
                     attempt.retries.insert(id, None);
                 }
                 _ => match kind.strip_prefix(AGAIN) {
-                    Some(kind) => _ = attempt.retries.insert(id, Answer::parse(kind, value)),
-                    None => attempt.answers.extend(Answer::parse(kind, value).map(|answer| (id, answer))),
+                    Some(kind) => _ = attempt.retries.insert(id, Answer::parse(kind, value, revision)),
+                    None => attempt.answers.extend(Answer::parse(kind, value, revision).map(|answer| (id, answer))),
                 },
             }
         }
@@ -164,7 +171,15 @@ mod tests {
     fn version_2_round_trips() {
         let text = "2 finished solved:repair wrong:keep:-8 right:queue:4 shown:replay again-right:keep:7 again:replay";
         let attempt = Attempt::parse(text).unwrap();
-        assert_eq!(attempt.answers.get("keep"), Some(&Answer::Wrong(-8)));
+        assert_eq!(attempt.answers.get("keep"), Some(&Answer::Wrong { value: -8, revision: 0 }));
+        assert_eq!(attempt.to_string(), text);
+    }
+
+    #[test]
+    fn a_wrong_answer_keeps_its_revision() {
+        let text = "2 wrong:keep:8 again-wrong:keep:7:1";
+        let attempt = Attempt::parse(text).unwrap();
+        assert_eq!(attempt.latest("keep"), Some(Answer::Wrong { value: 7, revision: 1 }));
         assert_eq!(attempt.to_string(), text);
     }
 
@@ -176,7 +191,8 @@ mod tests {
 
     #[test]
     fn a_later_answer_is_shown_but_never_replaces_the_first() {
-        for [first, later] in [[Answer::Wrong(7), Answer::Right(8)], [Answer::Right(8), Answer::Wrong(7)]] {
+        let (right, wrong) = (Answer::Right(8), Answer::Wrong { value: 7, revision: 0 });
+        for [first, later] in [[wrong, right], [right, wrong]] {
             let mut attempt = Attempt::default();
             attempt.set_answer("keep".to_owned(), first);
             attempt.reopen("keep");
