@@ -21,7 +21,7 @@ const TAUGHT: [(Part, &str, &[&str]); 10] = [
     (
         Part::PartitionForKey,
         "(hash & 0x7fffffff) % partitions",
-        &["clears its sign bit", "The remainder is the partition number"],
+        &["clears the sign bit", "The remainder is the partition number"],
     ),
     (
         Part::HighWatermark,
@@ -56,7 +56,7 @@ const TAUGHT: [(Part, &str, &[&str]); 10] = [
     (
         Part::TruncateTo,
         "if reply == () { log_end } else { reply.end_offset }",
-        &["keep everything, ask where your last epoch ended, and cut there"],
+        &["keeps everything, asks where its last epoch ended, and cuts there"],
     ),
     (
         Part::AssignPartitions,
@@ -68,7 +68,7 @@ const TAUGHT: [(Part, &str, &[&str]); 10] = [
            }
          }
          lists",
-        &["each partition is read by only one of them", "as equal as possible, and a member keeps the rest"],
+        &["partitions to just one member", "the shares as equal as possible", "and keep the rest"],
     ),
     (
         Part::CheckBatch,

@@ -60,7 +60,10 @@ fn no_scene_takes_over_eight_minutes_with_its_goals() {
 
 #[test]
 fn the_toys_steps_rounds_and_endings_take_at_most_84_minutes() {
-    let seconds: u32 = course().map(|scene| scene.seconds).sum();
+    let scenes = Vec::from_iter(course().map(|scene| (scene.slug, scene.seconds)));
+    let seconds: u32 = scenes.iter().map(|(_, seconds)| seconds).sum();
+    println!("{seconds} s: {scenes:?}");
+    assert_eq!(scenes.len(), 12);
     assert!(seconds <= 84 * 60, "{seconds} s");
 }
 

@@ -143,12 +143,12 @@ fn logs_stay_in_place_from_stop_to_stop() {
         02: [0, 0, 0] moves in 17 stops
         02a: [0, 0, 0] moves in 17 stops
         03: [1, 1, 1] moves in 16 stops
-        04: [5, 1, 6] moves in 23 stops
+        04: [2, 1, 4] moves in 23 stops
         04a: [0, 0, 0] moves in 23 stops
         05: [2, 2, 2] moves in 27 stops
         05a: [1, 3, 4] moves in 15 stops
         06: [1, 0, 1] moves in 29 stops
-        07: [0, 0, 0] moves in 26 stops
+        07: [0, 0, 0] moves in 27 stops
         08: [2, 2, 2] moves in 25 stops
         share-groups: [0, 0, 0] moves in 13 stops
         tiered-storage: [2, 2, 2] moves in 10 stops

@@ -45,8 +45,8 @@ fn each_trouble_gets_through_without_its_own_fence_and_only_then() {
             let checks = fences.gates.iter().filter_map(|it| Some((it.fence, it.check.as_ref()?.has_passed)));
             assert_eq!(Vec::from_iter(checks), [(own, removed == Some(own))], "{}", close_up.describe());
         }
-        let claim = format!("Without the {}, {key} gets two receipts.", own.name());
-        assert!(include_str!("../content/08/prose.md").contains(&claim));
+        let claim = format!("without the {}, {key} gets two receipts.", own.name());
+        assert!(include_str!("../content/08/prose.md").to_lowercase().contains(&claim));
     }
     let off_and_on = [Switch::Fence(Fence::Epoch); 2];
     assert_eq!(replay(&scene, &story, "fences", &off_and_on), replay(&scene, &story, "fences", &[]));

@@ -22,7 +22,7 @@ test("experiments wait for a prediction, which the story's action then checks", 
   await page.locator('[data-key="actor/c1"]').click();
   await page.getByRole("dialog").getByText("Answer the question first").waitFor();
   assert.equal(await page.locator(".handle, .card-actions").count(), 0);
-  await page.getByRole("spinbutton").fill("4");
+  await page.getByRole("spinbutton").fill("0");
   await handle(page, "Let packing poll").click();
   await page.locator(".verdict.right").waitFor();
   const saved = () => page.evaluate(() => localStorage.getItem("kafka-lab.attempt.01"));
@@ -80,7 +80,7 @@ test("a button works while the story plays, and keeps its slot when Crash become
   });
   const slot = await offset("Crash (broker 1)");
   const selector = '.handle.is-in-motion[data-placed][aria-label="Crash (broker 1)"]';
-  await clickAsSoonAs(page, { selector }, () => handle(page, "Send bo's order").click());
+  await clickAsSoonAs(page, { selector }, () => handle(page, "Send Bo's order").click());
   assert.deepEqual(await offset("Start (broker 1)"), slot);
   await closeClean(page);
 });

@@ -66,7 +66,7 @@ test("labels grow with a large embed", async (t) => {
 test("an answer waits until it is asked for, and the presenter's own answers are left alone", async () => {
   const page = await open("#/04/shrink");
   const stored = () => page.evaluate(() => ({ ...localStorage }));
-  await page.locator(".ask-controls input").fill("1");
+  await page.locator(".ask-controls input").fill("0");
   await button(page, "Check answer").click();
   const [verdict, saved] = [await page.locator(".verdict-first").innerText(), await stored()];
   await present(page);

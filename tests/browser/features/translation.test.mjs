@@ -82,7 +82,7 @@ const hasAnnounced = (page, start) =>
 
 testSteps("a lesson", () => open("#/04/shrink"), async (page) => {
   await readOn(page);
-  await hasAnnounced(page, "It jumps to 6.");
+  await hasAnnounced(page, "One. The leader stops waiting for broker 3");
 }, async (page) => {
   await page.locator(".continue").click();
   await hasAnnounced(page, "The link is fixed.");

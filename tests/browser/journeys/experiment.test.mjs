@@ -29,8 +29,8 @@ for (const [name, press, width] of everyNth(2, INPUTS)) {
       await control.waitFor();
       await press(control);
     };
-    await use("Send bo's order");
-    await caption(page, "Your order is the first record");
+    await use("Send Bo's order");
+    await caption(page, "Bo’s order is the first record");
     await isStill(page);
     const story = await inWords(page);
     await use("Crash (broker 1)", BROKER);
@@ -43,7 +43,7 @@ for (const [name, press, width] of everyNth(2, INPUTS)) {
     await press(button(page, "Undo"));
     await caption(page, /(no answer for|yet to send) 1 record: broker 1/);
     await press(button(page, "Back to the story"));
-    await caption(page, "Your order is the first record");
+    await caption(page, "Bo’s order is the first record");
     assert.equal(await inWords(page), story);
     await use("Send cy +70");
     await page.waitForURL(/01\/next$/);

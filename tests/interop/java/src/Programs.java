@@ -100,7 +100,7 @@ final class Programs implements Verb {
                 expect(language, "send", printed);
             }
         }
-        String group = "parcels-" + language.ending;
+        String group = "packing-" + language.ending;
         try (var reader = new Running(language, "read", address)) {
             if (language.ending.equals("py")) {
                 // It commits nothing before it has read something.
@@ -144,7 +144,7 @@ final class Programs implements Verb {
             String topic = topic(language);
             String source = Files.readString(SOURCES.resolve(file)).replace("localhost:9092", address)
                 .replace("\"orders\"", '"' + topic + '"').replace("--topic orders", "--topic " + topic)
-                .replace("parcels", "parcels-" + language.ending);
+                .replace("packing", "packing-" + language.ending);
             Path copy = Files.writeString(work.resolve(file), source);
             var command = new ArrayList<String>(language.command);
             command.add(copy.toString());

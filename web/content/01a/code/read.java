@@ -9,7 +9,7 @@ class Read {
     var settings =
         Map.<String, Object>of(
             "bootstrap.servers", "localhost:9092",
-            "group.id", "parcels",
+            "group.id", "packing",
             "enable.auto.commit", false,
             "key.deserializer", StringDeserializer.class,
             "value.deserializer", StringDeserializer.class);

@@ -2,7 +2,7 @@ from confluent_kafka import Consumer
 
 settings = {
     "bootstrap.servers": "localhost:9092",
-    "group.id": "parcels",
+    "group.id": "packing",
     "enable.auto.commit": False,
 }
 

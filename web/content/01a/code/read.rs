@@ -5,7 +5,7 @@ use std::time::Duration;
 fn main() -> Result<(), Box<dyn std::error::Error>> {
     let mut settings = ClientConfig::new();
     settings.set("bootstrap.servers", "localhost:9092");
-    settings.set("group.id", "parcels");
+    settings.set("group.id", "packing");
     settings.set("enable.auto.commit", "false");
     // step: subscribes crashed
     let consumer: BaseConsumer = settings.create()?;

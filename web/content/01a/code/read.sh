@@ -3,5 +3,5 @@
 kafka-console-consumer.sh \
   --bootstrap-server localhost:9092 \
   --topic orders \
-  --group parcels
+  --group packing
 # end
