@@ -39,7 +39,7 @@ fn a_queue_keeps_what_its_reader_has_not_finished_and_a_log_keeps_everything() {
 
 #[test]
 fn a_crash_repeats_orders_if_the_commit_comes_after_the_work_and_skips_them_if_it_comes_before() {
-    let harm = ["commit: after", "commit: before"].map(|dial| {
+    let harm = ["commit: after work", "commit: before work"].map(|dial| {
         let mut game = super::after("02a", &[(dial, 0)]);
         super::play_until(&mut game, |game| game.read("in-hand c1") == Some(3));
         game.make("crash");
