@@ -10,6 +10,7 @@ mod looks;
 mod picture;
 mod programs;
 mod quantities;
+mod relevance;
 mod second_opinion;
 mod soak;
 mod trial;

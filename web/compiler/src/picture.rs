@@ -12,9 +12,9 @@ use kafka_lab_picture::cluster::Entity;
 use kafka_lab_picture::fold::FoldedRun;
 use kafka_lab_picture::frame::picture::{Focus, Host};
 use kafka_lab_picture::frame::{Frame, TapeId, of_group, on_stage};
-use kafka_lab_picture::ideas::{OFF_STORY, carries_metadata, is_election, parse_subject};
+use kafka_lab_picture::ideas::{OFF_STORY, OMIT, carries_metadata, is_election, parse_subject};
 use kafka_lab_play::actions::Target;
-use kafka_lab_play::outcome::Report;
+use kafka_lab_play::outcome::{Hidden, Report};
 use kafka_lab_sim::event::{ControllerEvent, EventKind, NetworkEvent};
 use kafka_lab_sim::timeline::Run;
 use kafka_lab_sim::world::World;
@@ -198,6 +198,38 @@ impl PictureText {
     pub fn mentions(&self) -> Mentions {
         let [caption, question] = [&self.caption, &self.question].map(|text| text.as_deref().unwrap_or_default());
         Mentions::new(&self.cast.label(format!("{caption} {question}")))
+    }
+
+    /// What it leaves out of a world, even in an experiment.
+    #[must_use]
+    pub fn hidden(&self, world: &World) -> Hidden {
+        let (mut consumers, mut partitions): (Vec<_>, _) =
+            (world.consumers.values().collect(), world.partitions_of_users());
+        let is_named_by = |idea: &str, name: &str| {
+            let mut lines = self.ideas.iter().filter_map(|line| line.strip_prefix(idea));
+            lines.any(|names| names.split_whitespace().any(|other| other == name))
+        };
+        match self.view {
+            View::Logs | View::Time => {
+                // A hidden consumer comes back, dimmed, once it has read something.
+                consumers.retain(|consumer| {
+                    let name = consumer.id.to_string();
+                    is_named_by(OMIT, &name) || consumer.read == 0 && is_named_by("hide", &name)
+                });
+                let is_hidden = |name: &str| is_named_by(OMIT, name) || is_named_by("hide", name);
+                partitions.retain(|id| is_hidden(id.topic.as_str()) || is_hidden(&id.to_string()));
+            }
+            View::Fences => {
+                let (output, programs) = (self.partition_in(world), || {
+                    world.consumers.values().filter(|consumer| consumer.handler().is_some())
+                });
+                partitions.retain(|id| Some(*id) != output && programs().all(|it| it.topic() != id.topic));
+                consumers.retain(|consumer| consumer.handler().is_none());
+            }
+            View::Quorum | View::Batches => partitions.clear(),
+            _ => return Hidden::default(),
+        }
+        Hidden { consumers: consumers.iter().map(|consumer| consumer.id).collect(), partitions }
     }
 
     /// The same picture for an experiment that ends at this moment.

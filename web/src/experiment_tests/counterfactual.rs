@@ -5,11 +5,12 @@ use std::sync::Arc;
 
 use kafka_lab_analysis::summary::{Cause, Client, FindingKind, Summary};
 use kafka_lab_analysis::waits::Wait;
+use kafka_lab_model::ids::MessageKind;
 use kafka_lab_picture::fold::FoldedRun;
 use kafka_lab_play::outcome::{Change, Deadline, Outcome, kafka_default};
 use kafka_lab_sim::command::{Command, Line, Script};
 use kafka_lab_sim::event::{
-    ControllerEvent, EventKind, GroupEvent, LogEvent, ProducerEvent, ReplicaEvent, TransactionEvent,
+    ControllerEvent, EventKind, GroupEvent, LogEvent, NetworkEvent, ProducerEvent, ReplicaEvent, TransactionEvent,
 };
 use kafka_lab_sim::features::{ShareCause, ShareEvent};
 use kafka_lab_sim::timeline::Run;
@@ -97,6 +98,10 @@ pub(super) fn timer_runs_out(trial: &Trial) -> Option<bool> {
             id == *producer
         }
         (Deadline::ReplicaLag(id), EventKind::Replica(ReplicaEvent::IsrProposed { isr, .. })) => !isr.contains(id),
+        (Deadline::Refetch(id), EventKind::Network(NetworkEvent::MessageSent { message, .. })) => {
+            message.id.from == id.into()
+                && matches!(message.id.kind, MessageKind::Fetch | MessageKind::OffsetForLeaderEpoch)
+        }
         (Deadline::Cleaning, EventKind::Log(LogEvent::LogCleaned { cleaned, .. })) => !cleaned.gone.is_empty(),
         (Deadline::Lock(_, offset), kind) => matches!(
             kind,

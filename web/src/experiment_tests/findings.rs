@@ -3,11 +3,11 @@
 use std::sync::Arc;
 
 use expect_test::expect;
-use kafka_lab_model::ids::{BrokerId, Endpoint};
+use kafka_lab_model::ids::{BrokerId, ConsumerIndex, Endpoint};
 use kafka_lab_picture::close_up::Content;
 use kafka_lab_picture::fold::FoldedRun;
 use kafka_lab_play::actions::Action;
-use kafka_lab_play::outcome::Service;
+use kafka_lab_play::outcome::{Deadline, Service};
 use kafka_lab_sim::command::Script;
 use kafka_lab_sim::timeline::Run;
 
@@ -65,11 +65,64 @@ fn a_caption_says_the_outcome_and_then_its_cause() {
         ("08/transaction", 9, "Wait"),
         ("01a/more", 9, "Send"),
         ("04a/log", 0, "Cut off,*(broker 1), Send"),
+        ("04a/silent", 9, "Freeze (controller k1), Unfreeze (controller k1)"),
+        ("04/commit", 9, "Freeze (broker 1), Unfreeze (broker 1)"),
+        ("04/slow", 9, "End the program"),
+        ("04/slow", 9, "Restore"),
+        ("02a/late", 9, "Send, Wait, Poll (consumer c2)"),
+        ("03/hot", 9, "Stop cleanly (consumer c2)"),
+        ("04/commit", 9, "Cut*1–3), Send, Wait, Wait, Restore, Wait"),
+        ("04a/old", 9, "Cut*(broker 1), Send"),
+        ("06/term", 1, "Crash (broker 2), Start (broker 1), Send"),
+        ("07/agree", 0, "Cut off (consumer c1), Wait, Reconnect (consumer c1)"),
+        ("05/acks", 9, "Crash (broker 1), Send*(producer p3)"),
+        ("05a/table", 0, "Crash (broker 1), Send, Poll"),
+        ("08/transaction", 9, "Crash (broker 2)"),
+        ("08/transaction", 9, "Abort"),
+        ("08/generation", 0, "Unfreeze"),
+        ("tracer/caught-up", 9, "Drop the next fetch 2"),
+        ("03/hot", 9, "Commit (consumer c1)"),
     ] {
         told += &format!("{step}\n");
         press(step, stop, presses).iter().for_each(|it| told += &format!("  {}: {}\n", it.action.name(), it.caption()));
     }
     expect_test::expect_file!["findings.txt"].assert_eq(&told);
+}
+
+fn texts(trial: &Trial) -> Vec<String> {
+    super::quantities::texts(trial, &mut FoldedRun::new(Arc::clone(&trial.next.run)))
+}
+
+#[test]
+fn a_producer_that_has_ended_gets_no_error() {
+    for action in ["End the program", "Restart with"] {
+        let trial = press("04/slow", 9, action).pop().unwrap();
+        assert!(trial.caption().starts_with("Checkout ended without an answer for 2 records"), "{}", trial.caption());
+        assert!(!texts(&trial).iter().any(|text| text.contains("failed") || text.contains("TIMED_OUT")), "{action}");
+    }
+}
+
+#[test]
+fn missed_orders_have_one_total_before_and_after_the_poll() {
+    for trial in &press("02a/late", 9, "Send, Wait, Poll (consumer c2)")[1..] {
+        let texts = texts(trial);
+        let count = |wanted: &str| texts.iter().filter(|text| *text == wanted).count();
+        assert_eq!([count("4 orders never invoiced"), count("never"), count("2 skipped")], [1, 4, 0], "{texts:?}");
+        assert_ne!(count("2 more skipped"), 0, "{texts:?}");
+    }
+}
+
+#[test]
+fn a_skip_is_marked_on_the_member_that_committed_past_it() {
+    let Trial { report, .. } = press("03/hot", 9, "Stop cleanly (consumer c2)").pop().unwrap();
+    assert_eq!(report.marks, [(ConsumerIndex(2).into(), "1 skipped".to_owned())]);
+}
+
+#[test]
+fn a_follower_whose_fetch_was_lost_gets_a_timer_that_runs_out() {
+    let trial = press("04/commit", 9, "Cut*1–3), Send, Wait, Wait, Restore").pop().unwrap();
+    assert_eq!(trial.outcome.timer.map(|timer| timer.deadline), Some(Deadline::Refetch(BrokerId(3))));
+    assert_eq!(timer_runs_out(&trial), Some(true));
 }
 
 #[test]

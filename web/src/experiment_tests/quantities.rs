@@ -19,7 +19,7 @@ use super::picture;
 use super::trial::{Stop, Trial};
 
 /// Everything that a learner can read after an action.
-fn texts(trial: &Trial, folded: &mut FoldedRun) -> Vec<String> {
+pub(super) fn texts(trial: &Trial, folded: &mut FoldedRun) -> Vec<String> {
     let stop @ Stop { run, picture, terms, .. } = &trial.next;
     let mut texts = vec![trial.report.caption.clone()];
     texts.extend(trial.report.list.iter().cloned());

@@ -15,7 +15,7 @@ use kafka_lab_sim::event::EventKind;
 use kafka_lab_sim::timeline::Run;
 
 use super::trial::{Stop, Trial};
-use super::{annotations, counterfactual, danger, looks, picture, programs, quantities, second_opinion};
+use super::{annotations, counterfactual, danger, looks, picture, programs, quantities, relevance, second_opinion};
 use crate::content_tests::scenes;
 
 #[derive(Default)]
@@ -34,6 +34,7 @@ impl Tally {
         problems.extend(annotations::disagreements(trial));
         problems.extend(programs::signs_of_life(trial, folded));
         problems.extend([quantities::disagreements(trial, folded), danger::disagreements(trial)].concat());
+        problems.extend(relevance::disagreements(trial, folded));
         if let Some(unseen) = looks::unseen(&trial.action, next, folded) {
             *self.checked.entry("looks").or_default() += 1;
             problems.extend(unseen);

@@ -75,7 +75,8 @@ impl Stop {
 
     fn trial(&self, action: &Action, experiment: Experiment, folded: &mut FoldedRun) -> Trial {
         let (outcome, run) = (experiment.outcome(folded), Arc::clone(&experiment.run));
-        let (report, before) = (experiment.report(&outcome, self.terms), self.run.world_at(experiment.forked_at));
+        let shown = outcome.clone().without(&self.picture.hidden(run.end()));
+        let (report, before) = (experiment.report(&shown, self.terms), self.run.world_at(experiment.forked_at));
         let (name, picture) = (
             format!("{} > {}", self.name, action.name()),
             self.picture.clone().of_experiment(report.clone(), run.len()),

@@ -9,12 +9,13 @@ use crate::command::{Command, Line, Schedule};
 use crate::event::{ConsumerEvent, Event, EventKind, LogEvent};
 use crate::fold::FoldedRun;
 use crate::frame::Terms;
-use crate::ids::ConsumerIndex;
-use crate::outcome::{Outcome, Report, is_effect, untaught_term, why_nothing_came};
-use crate::queries::{has_traffic, left_to_read, records_to_read};
+use crate::ids::{BrokerId, ConsumerIndex};
+use crate::narration::waits::broker_list;
+use crate::outcome::{Outcome, Report, event_sentence, is_effect, untaught_term, why_nothing_came};
+use crate::queries::{has_traffic, is_down, left_to_read, metadata, records_to_read};
 use crate::timeline::{Moment, Run};
 use crate::waits::{Wait, at_coordinator, in_partition};
-use crate::words::{count, duration, sentence_case, story_in};
+use crate::words::{count, duration, endpoint_name, sentence_case};
 
 /// Long enough for a request and its reply.
 const FIRST_MS: u32 = 100;
@@ -34,6 +35,15 @@ pub struct Experiment {
 
 fn wait(ms: u32) -> Line {
     Line::unnumbered(Command::Wait { ms })
+}
+
+fn has_read(event: &Event, consumer: ConsumerIndex) -> bool {
+    matches!(&event.kind, EventKind::Consumer(id, ConsumerEvent::RecordsRead { records, .. })
+        if *id == consumer && !records.is_empty())
+}
+
+fn has_committed(event: &Event, consumer: ConsumerIndex) -> bool {
+    matches!(event.kind, EventKind::Consumer(id, ConsumerEvent::CommitConfirmed { .. }) if id == consumer)
 }
 
 impl Experiment {
@@ -126,33 +136,61 @@ impl Experiment {
             (Kind::Wait | Kind::WaitForTimer, _) if outcome.danger().is_some() => return String::new(),
             (Kind::Wait | Kind::WaitForTimer, _) => return self.while_waiting(),
             (Kind::CutOff, _) => "is cut off from everyone",
-            (Kind::CutFromCluster, _) => "can only reach clients",
+            (Kind::CutFromCluster, _) => "is cut off from the rest of the cluster",
             (Kind::Reconnect, _) => "is reconnected",
             (Kind::Restart, _) => "restarts with its new setting",
             (Kind::CutUplink, _) | (_, Some(Command::Cut { both_ways: true, .. })) => "is cut",
             (Kind::RestoreUplink, _) | (_, Some(Command::Heal { both_ways: true, .. })) => "is restored",
             (_, Some(Command::Send { .. } | Command::SendMany { count: 1, .. })) => "sends a record",
+            (_, Some(Command::Sync { .. })) => "has written everything to disk",
+            (_, Some(Command::Stop { broker })) if is_down(self.run.end(), *broker) => "has stopped",
+            (_, Some(Command::Stop { .. })) => "has asked to stop, and is still waiting for permission",
+            (_, Some(Command::Fence { broker })) if self.is_fenced(*broker) => "is declared dead",
+            (_, Some(Command::Fence { .. })) => "was declared dead, but a heartbeat has brought it back",
+            (_, Some(Command::Reassign { .. })) if let Some(sentence) = self.replicas() => return sentence,
+            (_, Some(Command::Drop { message })) => {
+                return format!(
+                    "The message from {} to {} is lost.",
+                    endpoint_name(message.from),
+                    endpoint_name(message.to)
+                );
+            }
+            (_, Some(Command::Poll { consumer })) if events().any(|event| has_read(event, *consumer)) => "polls",
             (_, Some(Command::Poll { consumer })) => {
                 &format!("polls, and gets nothing new: {}", self.why_nothing_read(*consumer, terms))
             }
-            (_, Some(Command::Commit { consumer })) => {
-                match events()
-                    .any(|it| matches!(it.kind, EventKind::Consumer(_, ConsumerEvent::CommitConfirmed { .. })))
-                {
-                    true => "has committed its position, and would resume there",
-                    false => {
-                        &format!("asks to commit, and has no confirmation: {}", self.why_unconfirmed(*consumer, terms))
-                    }
+            (_, Some(Command::Commit { consumer })) => match events().any(|event| has_committed(event, *consumer)) {
+                true => "has committed its position, and would resume there",
+                false => {
+                    &format!("asks to commit, and has no confirmation: {}", self.why_unconfirmed(*consumer, terms))
                 }
-            }
+            },
             _ => {
                 let first = events().take(2).find(|event| !event.kind.is_bookkeeping() && can_tell(event, terms));
-                let told = first.map(|event| story_in(&self.run, event).keep_to(terms).first().to_string());
+                let told = first.map(|event| event_sentence(event, &self.run, terms));
                 let quoted = || format!("You chose \u{201c}{label}\u{201d} for {owner}.");
                 return told.filter(|text| untaught_term(text, terms).is_none()).unwrap_or_else(quoted);
             }
         };
         sentence_case(format!("{owner} {verb}."))
+    }
+
+    fn is_fenced(&self, broker: BrokerId) -> bool {
+        let registration = self.run.end().active_controller().and_then(|active| active.image.brokers.get(&broker));
+        registration.is_none_or(|registration| registration.fenced)
+    }
+
+    /// How far the action's reassignment has come.
+    fn replicas(&self) -> Option<String> {
+        let first = self.run.events()[self.forked_at..].iter().find_map(|event| event.partition);
+        let world = self.run.end();
+        let view = first.map_or_else(|| world.default_partition(), |id| world.partition(id));
+        let partition = &metadata(view)?.partition;
+        Some(if partition.adding.is_empty() && partition.removing.is_empty() {
+            format!("The partition is kept on {}.", broker_list(&partition.replicas))
+        } else {
+            "The change of replicas has begun, but hasn't finished.".to_owned()
+        })
     }
 
     /// What a wait has brought, if none of it is news.

@@ -35,7 +35,8 @@ pub fn with_partitions(event: &Event, story: Sentence) -> Sentence {
 }
 
 /// Removes the partition that begins an event's story, if one does.
-pub(super) fn without_partition(event: &Event, mut story: Sentence) -> Sentence {
+#[must_use]
+pub fn without_partition(event: &Event, mut story: Sentence) -> Sentence {
     if event.partition.is_some() && event.kind.is_of_partition() {
         let colon = story.spans.iter().position(|span| matches!(span, Span::Plain(text) if text == ": "));
         story.spans.drain(..colon.map_or(0, |colon| colon + 1));

@@ -5,18 +5,21 @@ use std::sync::Arc;
 
 use kafka_lab_sim::application::{HandlerEvent, Outcome};
 
+use super::owners::{changed_groups, discovered, has_been_replaced, has_same_readers, reassigned};
+use super::{transactions, unanswered};
 use crate::cluster::{metadata, records_from};
 use crate::command::{Command, Polls};
 use crate::event::{
     BrokerEvent, ConsumerEvent, ControllerEvent, Event, EventKind, LogEvent, ProcessEvent, ProducerEvent, ReplicaEvent,
 };
 use crate::groups::GroupPhase;
-use crate::ids::{BrokerId, ConsumerIndex, ControllerId, GroupIndex, Offset, PartitionId, ProducerIndex, RecordId};
-use crate::queries::{has_traffic, is_abort_marker, left_to_read, readable_replica, writes_changelog};
-use crate::rules::last_stable_offset::Unstable;
+use crate::ids::{
+    BrokerId, ConsumerIndex, ControllerId, Endpoint, GroupIndex, Offset, PartitionId, ProducerIndex, RecordId,
+};
+use crate::queries::{has_traffic, left_to_read, readable_replica, writes_changelog};
 use crate::rules::retention::Verdict;
-use crate::waits::{running_leader, why_absent};
-use crate::world::{PartitionView, Process, World};
+use crate::waits::running_leader;
+use crate::world::{PartitionView, Process, Role, World};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Effect {
@@ -26,10 +29,11 @@ pub enum Effect {
     },
     /// The controller has taken it out of office, but it hasn't heard, and has no successor.
     Fenced(BrokerId),
-    /// The group's state has changed, but no partition has moved to a member.
+    /// The group's state has changed, but no running member has gained a partition.
     Group {
         group: GroupIndex,
         phase: GroupPhase,
+        has_moved: bool,
     },
     /// They have left the log, whether or not anyone still needed them.
     Removed {
@@ -46,6 +50,8 @@ pub enum Effect {
     },
     Aborted {
         partition: PartitionId,
+        /// It has written the same records again, and committed them.
+        redone_by: Option<ProducerIndex>,
     },
     Committed {
         partition: PartitionId,
@@ -73,6 +79,11 @@ pub enum Effect {
         after_ms: i64,
     },
     Activated(ControllerId),
+    /// A leader or an active controller had been replaced without knowing it, and now knows.
+    SteppedDown {
+        old: Endpoint,
+        successor: Endpoint,
+    },
     /// It reads these now, and didn't before.
     Reassigned {
         consumer: ConsumerIndex,
@@ -92,6 +103,17 @@ pub enum Effect {
         copies: usize,
         /// Where the one that was sent by hand is, if it is among them.
         own: Option<(PartitionId, Offset)>,
+    },
+    /// The record that was sent by hand, with `acks=0`.
+    StoredWithoutReply {
+        producer: ProducerIndex,
+        partition: PartitionId,
+        offset: Offset,
+    },
+    /// They are in a log, but their producer ended before it had an answer.
+    Orphaned {
+        producer: ProducerIndex,
+        records: usize,
     },
     /// `buffered` of them had been fetched before.
     Read {
@@ -115,7 +137,7 @@ pub enum Remover {
     Deletion,
 }
 
-fn partition_of(event: &Event) -> PartitionId {
+pub(super) fn partition_of(event: &Event) -> PartitionId {
     event.partition.unwrap_or(PartitionId::FIRST)
 }
 
@@ -138,10 +160,15 @@ pub(super) fn between(before: &World, after: &World, events: &[Arc<Event>]) -> V
         }
         _ => false,
     };
-    let events = Vec::from_iter(
-        events.iter().filter(|it| is_effect(it, is_busy) || is_own(it) || ends_transaction(it).is_some()),
-    );
-    let (mut all, mut last) = (discovered(before, after), Vec::new());
+    let mut last = unanswered::orphaned(before, after, events);
+    let stored_without_reply = unanswered::stored_without_reply(only_own, after, events);
+    let is_told = |event: &Event| match event.kind {
+        EventKind::Producer(_, ProducerEvent::SentWithoutAnswer { .. }) if stored_without_reply.is_some() => false,
+        _ => is_effect(event, is_busy) || is_own(event) || transactions::marker_of(event).is_some(),
+    };
+    let events = Vec::from_iter(events.iter().filter(|event| is_told(event)));
+    last.extend(stored_without_reply);
+    let mut all = discovered(before, after);
     // Otherwise a member's failure or arrival has moved partitions too.
     let is_only_discovery = !all.is_empty() && has_same_readers(before, after);
     for id in after.partitions_of_users() {
@@ -149,19 +176,14 @@ pub(super) fn between(before: &World, after: &World, events: &[Arc<Event>]) -> V
         let (before, after) = (before.partition(id), after.partition(id));
         all.extend(removed(before, after, &own).into_iter().chain(elected(before, after, &own)));
         all.extend(erased(before, after).into_iter().chain(fenced(after).filter(|_| fenced(before).is_none())));
-        all.extend(in_sync(before, after));
+        all.extend(deposed_leaders(before, after).into_iter().chain(in_sync(before, after)));
         all.extend(reassigned(before, after, &own).filter(|_| !is_only_discovery));
-        last.extend(transaction_ends(before, &own).into_iter().chain(strayed(before, after, &own)));
+        last.extend(transactions::ended(before, after, &own).into_iter().chain(strayed(before, after, &own)));
     }
     if !all.iter().any(|it| matches!(it, Effect::Reassigned { .. } | Effect::Discovered { .. })) {
-        let changed = after
-            .groups()
-            .into_iter()
-            .filter(|id| before.group_state(*id).is_some_and(|was| Some(was) != after.group_state(*id)));
-        all.extend(changed.filter_map(|group| Some(Effect::Group { group, phase: after.group_state(group)?.0 })));
+        all.extend(changed_groups(before, after));
     }
-    let active = |world: &World| world.active_controller().map(|it| it.id);
-    all.extend(active(after).filter(|id| Some(*id) != active(before)).map(Effect::Activated));
+    all.extend(controllers(before, after));
     let is_restore = |it: &Event| match &it.kind {
         EventKind::Consumer(_, ConsumerEvent::Handler(it)) => matches!(**it, HandlerEvent::RestoreFinished { .. }),
         _ => false,
@@ -177,8 +199,9 @@ pub(super) fn between(before: &World, after: &World, events: &[Arc<Event>]) -> V
     all.extend(events.iter().filter_map(|event| of_event(event, only_own, before, after)).chain(last));
     for consumer in after.consumers.values().filter(|it| !is_busy || it.settings.polls == Polls::InALoop) {
         let records = left_to_read(after, consumer.id);
-        // A position is gone with its process, and a frozen member's may no longer be its group's.
-        if consumer.process() == Process::Up && records > left_to_read(before, consumer.id) + usize::from(is_busy) {
+        // A position is gone with its process, and a frozen or replaced member's is no longer its group's.
+        let has_position = consumer.process() == Process::Up && !has_been_replaced(after, consumer.id);
+        if has_position && records > left_to_read(before, consumer.id) + usize::from(is_busy) {
             all.push(Effect::Behind { consumer: consumer.id, records });
         }
     }
@@ -279,6 +302,28 @@ fn elected(before: PartitionView<'_>, after: PartitionView<'_>, events: &[&Event
     })
 }
 
+fn controllers(before: &World, after: &World) -> Vec<Effect> {
+    let Some(active) = after.active_controller().map(|controller| controller.id) else { return Vec::new() };
+    if before.active_controller().is_none_or(|controller| controller.id != active) {
+        return vec![Effect::Activated(active)];
+    }
+    let was_unaware = |id: &ControllerId| {
+        before.controllers.get(id).is_some_and(|it| it.is_active() && !matches!(it.process, Process::Down { .. }))
+    };
+    let standbys = after.controllers.values().filter(|it| it.process == Process::Up && !it.is_active());
+    let deposed = standbys.map(|controller| controller.id).filter(was_unaware);
+    deposed.map(|old| Effect::SteppedDown { old: old.into(), successor: active.into() }).collect()
+}
+
+fn deposed_leaders(before: PartitionView<'_>, after: PartitionView<'_>) -> Vec<Effect> {
+    let Some(leader) = running_leader(after).filter(|id| running_leader(before) == Some(*id)) else {
+        return Vec::new();
+    };
+    let followers = after.brokers().filter(|it| matches!(&it.role, Role::Follower(own) if own.leader == leader));
+    let deposed = followers.filter(|it| it.node.process == Process::Up && before.leading(it.id).is_some());
+    deposed.map(|old| Effect::SteppedDown { old: old.id.into(), successor: leader.into() }).collect()
+}
+
 fn in_sync(before: PartitionView<'_>, after: PartitionView<'_>) -> Vec<Effect> {
     let Some((was, is)) = metadata(before)
         .zip(metadata(after))
@@ -289,49 +334,6 @@ fn in_sync(before: PartitionView<'_>, after: PartitionView<'_>) -> Vec<Effect> {
     let (was, is) = (&was.partition.isr, &is.partition.isr);
     let changed = was.iter().chain(is).filter(|id| was.contains(id) != is.contains(id));
     changed.map(|&broker| Effect::Isr { broker, has_joined: is.contains(&broker) }).collect()
-}
-
-fn reassigned(before: PartitionView<'_>, after: PartitionView<'_>, events: &[&Event]) -> Option<Effect> {
-    let reads = |view: PartitionView<'_>, id: ConsumerIndex| {
-        view.place(id).is_some_and(|it| it.assigned) && view.world.process(id.into()) == Process::Up
-    };
-    events.iter().rev().find_map(|event| match event.kind {
-        EventKind::Consumer(consumer, ConsumerEvent::PartitionAssigned { .. })
-            if reads(after, consumer) && !reads(before, consumer) =>
-        {
-            after.world.consumers.get(&consumer)?.membership.as_ref()?;
-            Some(Effect::Reassigned {
-                consumer,
-                partitions: vec![after.id],
-                after_ms: event.tick.0 - before.world.tick.0,
-            })
-        }
-        _ => None,
-    })
-}
-
-/// Consumers only see a new partition with their next metadata, which can be minutes after it was added.
-fn discovered(before: &World, after: &World) -> Vec<Effect> {
-    let all = after.partitions_of_users();
-    let of_group = |group: GroupIndex| {
-        let was_read = |world: &World, id: PartitionId| !world.lane(group, id).spans.is_empty();
-        let is_new = |id: &PartitionId| {
-            let knew_topic = all.iter().any(|other| other.topic == id.topic && was_read(before, *other));
-            knew_topic && !was_read(before, *id) && was_read(after, *id)
-        };
-        let partitions: Vec<_> = all.iter().copied().filter(is_new).collect();
-        (!partitions.is_empty()).then_some(Effect::Discovered { group, partitions })
-    };
-    after.groups().into_iter().filter_map(of_group).collect()
-}
-
-/// Whether every member of a group could read, and had something to read, at both moments.
-fn has_same_readers(before: &World, after: &World) -> bool {
-    let reads = |world: &World, id: ConsumerIndex| {
-        world.places(id).any(|(_, place)| place.assigned) && why_absent(world, id.into()).is_none()
-    };
-    let mut members = after.consumers.values().filter(|consumer| consumer.membership.is_some());
-    members.all(|member| reads(before, member.id) && reads(after, member.id))
 }
 
 fn strayed(before: PartitionView<'_>, after: PartitionView<'_>, events: &[&Event]) -> Option<Effect> {
@@ -347,32 +349,6 @@ fn strayed(before: PartitionView<'_>, after: PartitionView<'_>, events: &[&Event
         }
     }
     Some(Effect::Strayed { broker: deposed?, records: records.len() })
-}
-
-/// Off the story, a program commits the transaction that the story had left open.
-fn transaction_ends(before: PartitionView<'_>, events: &[&Event]) -> Vec<Effect> {
-    let mut ends: Vec<_> = events.iter().filter_map(|event| ends_transaction(event)).collect();
-    let marker = events.iter().find(|event| ends_transaction(event).is_some());
-    if let Some(&Effect::Committed { partition }) = ends.first()
-        && let Some(EventKind::Log(LogEvent::BatchAppended { batch: marker, .. })) = marker.map(|event| &event.kind)
-        && let Some((leader, _)) = before.leader()
-        && let Some((first, Unstable::Open(_))) = leader.first_unstable
-        && let Some((batch, _)) = records_from(&leader.log, first).next()
-        && batch.batch.producer_id == marker.batch.producer_id
-        && let Some(record) = batch.names.first()
-    {
-        ends[0] = Effect::CommittedOpen { producer: record.producer, partition, first };
-    }
-    ends
-}
-
-fn ends_transaction(event: &Event) -> Option<Effect> {
-    let (EventKind::Log(LogEvent::BatchAppended { batch, .. }), partition) = (&event.kind, partition_of(event)) else {
-        return None;
-    };
-    let effect =
-        || if is_abort_marker(batch) { Effect::Aborted { partition } } else { Effect::Committed { partition } };
-    (batch.batch.attributes.is_control() && !partition.topic.is_internal()).then(effect)
 }
 
 fn of_event(event: &Event, own: Option<RecordId>, before: &World, after: &World) -> Option<Effect> {

@@ -5,20 +5,27 @@
 //! An experiment's caption, its list of changes and the marks in its picture are all made from this one value.
 
 mod effects;
+mod hidden;
+mod owners;
 mod services;
 mod timers;
+mod transactions;
+mod unanswered;
 mod words;
 
 pub use effects::Effect;
 pub(crate) use effects::is_effect;
+pub use hidden::Hidden;
 pub use services::{Outage, Service};
 pub use timers::{Deadline, Timer};
-pub(crate) use words::why_nothing_came;
 pub use words::{Report, kafka_default, untaught_term};
+pub(crate) use words::{event_sentence, why_nothing_came};
 
 use std::mem::discriminant;
+use std::sync::Arc;
 
-use crate::event::{EventKind, ProducerEvent};
+use crate::command::Command;
+use crate::event::{Event, EventKind, ProducerEvent};
 use crate::fold::FoldedRun;
 use crate::ids::{ConsumerIndex, GroupId, PartitionId, ProducerIndex};
 use crate::queries::has_traffic;
@@ -61,6 +68,8 @@ pub struct Outcome {
     earlier: Vec<Finding>,
     /// What the same time would have brought without the action, if that was tried.
     without_action: Vec<Change>,
+    /// No service is down, and no request is about to stall on a lost message.
+    is_all_working: bool,
 }
 
 impl Outcome {
@@ -69,6 +78,9 @@ impl Outcome {
         let [(before, earlier), (after, summary)] =
             [from, usize::MAX].map(|moment| (folded.seek(moment, |_| None).clone(), folded.summary()));
         let (were, are) = (services::outages(&before), services::outages(&after));
+        let timer = timers::next(&after, &folded.frame(after.tick, None).state);
+        let events = &folded.run().events()[from..];
+        let is_all_working = are.iter().all(Outage::is_stopped_client) && !loses_a_message(&after, events);
         let mut changes = Vec::from_iter(new_harm(&earlier, &summary).into_iter().map(Box::new).map(Change::Harm));
         changes.extend(waiting(&after, &summary));
         changes.extend(unattended(&after, &summary));
@@ -77,20 +89,14 @@ impl Outcome {
         changes.extend(
             are.into_iter().map(|it| if were.contains(&it) { Change::StillBroken(it) } else { Change::Broke(it) }),
         );
-        changes
-            .extend(effects::between(&before, &after, &folded.run().events()[from..]).into_iter().map(Change::Effect));
+        changes.extend(effects::between(&before, &after, events).into_iter().map(Change::Effect));
         changes.sort_by_key(Change::rank);
-        Outcome {
-            changes,
-            timer: timers::next(&after, &folded.frame(after.tick, None).state),
-            earlier: earlier.findings,
-            without_action: Vec::new(),
-        }
+        Outcome { changes, timer, earlier: earlier.findings, without_action: Vec::new(), is_all_working }
     }
 
     /// Whether a learner might blame the action for a change that had been under way before it.
     pub(crate) fn needs_comparison(&self) -> bool {
-        self.changes.iter().any(|change| change.is_like(change))
+        self.changes.iter().any(Change::is_news)
     }
 
     pub(crate) fn compared_with(self, without_action: Outcome) -> Self {
@@ -128,7 +134,7 @@ impl Outcome {
 }
 
 impl Change {
-    /// Whether another run has this harm or this handover too, or at least most of it.
+    /// Whether another run has this change too, or at least most of it.
     fn is_like(&self, other: &Change) -> bool {
         match (self, other) {
             (Change::Harm(own), Change::Harm(other)) => {
@@ -142,7 +148,12 @@ impl Change {
                 Change::Effect(Effect::Reassigned { consumer, partitions, .. }),
                 Change::Effect(Effect::Reassigned { consumer: other, partitions: others, .. }),
             ) => consumer == other && partitions.iter().all(|id| others.contains(id)),
-            _ => false,
+            (
+                Change::Effect(Effect::Elected { leader, partitions, .. }),
+                Change::Effect(Effect::Elected { leader: other, partitions: others, .. }),
+            ) => (leader, partitions) == (other, others),
+            (Change::Effect(Effect::Event(own)), Change::Effect(Effect::Event(other))) => own.kind == other.kind,
+            _ => self == other,
         }
     }
 
@@ -182,6 +193,10 @@ impl Change {
             {
                 2
             }
+            // What became of the record that the learner sent, or left behind.
+            Change::Effect(
+                Effect::Stored { own: Some(_), .. } | Effect::StoredWithoutReply { .. } | Effect::Orphaned { .. },
+            ) => 2,
             Change::Effect(Effect::Event(event)) if effects::is_exception(event) => 2,
             _ if self.is_retention() => 0,
             Change::Harm(finding) if finding.kind < FindingKind::Stuck => 1,
@@ -193,7 +208,7 @@ impl Change {
             Change::Recovered(outage) if outage.is_stopped_client() => 8,
             Change::Recovered(_) => 4,
             Change::Effect(Effect::Elected { .. } | Effect::Activated(_) | Effect::Reassigned { .. }) => 5,
-            Change::Effect(Effect::Discovered { .. }) => 5,
+            Change::Effect(Effect::Discovered { .. } | Effect::SteppedDown { .. }) => 5,
             Change::Waiting { .. } => 6,
             Change::Effect(Effect::Behind { .. }) | Change::Unattended(_) => 9,
             Change::Effect(_) => 8,
@@ -201,6 +216,13 @@ impl Change {
             Change::Harm(_) => 11,
         }
     }
+}
+
+/// Whoever waits for a message that was lost is stalled until its timeout, although nothing is broken.
+fn loses_a_message(world: &World, events: &[Arc<Event>]) -> bool {
+    !world.network.drop_next.is_empty()
+        || events.iter().any(|event| matches!(event.kind, EventKind::Commanded(Command::Drop { .. })))
+        || timers::lost_fetches(world).next().is_some()
 }
 
 /// Outages and waiting records come from the world, without the summary's grace period. A consumer that waits for the

@@ -10,9 +10,9 @@ use crate::rules::last_stable_offset::Unstable;
 use crate::rules::retention::{RETENTION_CHECK_INTERVAL_MS, segments_to_delete};
 use crate::seam::Part;
 use crate::waits::{
-    Blocker, Elections, Wait, elections, fault_between, of_partition, reaches_controller, running_leader,
+    Blocker, Elections, Wait, elections, fault_between, is_lost, of_partition, reaches_controller, running_leader,
 };
-use crate::world::{CLEANING_MS, PartitionView, Process, World};
+use crate::world::{CLEANING_MS, FETCH_BACKOFF_MS, PartitionView, Process, Role, World};
 
 /// A request or a follower that is less late than this is just on its way.
 const LATE_MS: i64 = 80;
@@ -23,6 +23,8 @@ pub enum Deadline {
     MemberSession(ConsumerIndex),
     /// The leader's first check that finds this follower too far behind.
     ReplicaLag(BrokerId),
+    /// A follower tries again after a fetch, or its reply, was lost.
+    Refetch(BrokerId),
     Request(ProducerIndex),
     Delivery(ProducerIndex),
     Transaction,
@@ -53,7 +55,7 @@ pub(super) fn next(world: &World, cluster: &ClusterState) -> Option<Timer> {
         };
         Some((deadline, world.tick.plus_ms(node.session?.remaining_ms)))
     });
-    let mut all = Vec::from_iter(sessions);
+    let mut all = Vec::from_iter(sessions.chain(lost_fetches(world)));
     for view in world.partitions_of_users().into_iter().map(|id| world.partition(id)) {
         all.extend(writes(view).chain(replica_lag(view)).chain(transaction(view)).chain(cleanup(view)));
         all.extend(world.consumers.keys().filter_map(|id| lock(view, *id)));
@@ -110,6 +112,22 @@ fn replica_lag(view: PartitionView<'_>) -> Option<(Deadline, Tick)> {
         Some((Deadline::ReplicaLag(id), checks.find(|at| at.0 - caught_up_ms > lag_max_ms)?))
     });
     lagging.min_by_key(|(_, due)| *due)
+}
+
+/// The followers that can reach their leader, but still wait for a reply that will never come.
+pub(super) fn lost_fetches(world: &World) -> impl Iterator<Item = (Deadline, Tick)> {
+    let views = world.partitions_of_users().into_iter().map(|id| world.partition(id));
+    views.flat_map(move |view| {
+        view.brokers().filter_map(move |follower| {
+            let Role::Follower(following) = &follower.role else { return None };
+            let (leader, asked) = (following.leader, following.fetch.asked()?);
+            // One fetch covers several partitions, and may be waiting in any of them.
+            let is_stalled = running_leader(view) == Some(leader)
+                && fault_between(world, follower.id, leader).is_none()
+                && world.partition_views().all(|view| is_lost(view, asked));
+            is_stalled.then(|| (Deadline::Refetch(follower.id), asked.give_up.plus_ms(FETCH_BACKOFF_MS)))
+        })
+    })
 }
 
 fn transaction(view: PartitionView<'_>) -> Option<(Deadline, Tick)> {

@@ -1,14 +1,16 @@
 //! The changes that are no harm.
 
-use super::Writer;
+use kafka_lab_sim::application::{Exception, HandlerEvent};
+
 use super::harm::unusual_setting;
+use super::{Writer, event_sentence};
 use crate::actions::can_tell;
+use crate::event::{ConsumerEvent, Event, EventKind};
 use crate::groups::GroupPhase;
-use crate::ids::{BrokerId, GroupIndex};
+use crate::ids::{BrokerId, Endpoint, GroupIndex, PartitionId, ProducerIndex};
 use crate::narration::partitions::partition_list;
 use crate::narration::{count, duration};
 use crate::outcome::effects::{Effect, Remover};
-use crate::words::story_in;
 
 /// " after 9 s", if that is long enough to notice.
 fn after(ms: i64) -> String {
@@ -22,7 +24,7 @@ impl Writer<'_> {
                 format!("The last copy of {} is gone.", count(records, "acknowledged record"))
             }
             Effect::Fenced(id) => self.fenced(id),
-            Effect::Group { group, phase } => self.group(group, phase),
+            Effect::Group { group, phase, has_moved } => self.group(group, phase, has_moved),
             Effect::Removed { records, by } => removal(&count(records, "record"), by),
             Effect::Truncated { broker, records } => self.choose(
                 format!("Broker {broker} truncated its log, dropping {}.", count(records, "record")),
@@ -32,12 +34,10 @@ impl Writer<'_> {
                 ),
             ),
             Effect::MetadataDropped { controller, records } => format!(
-                "Controller {controller} dropped {} that no majority had, so that change never happened.",
+                "Controller {controller} dropped {} that had never been committed.",
                 count(records, "metadata record")
             ),
-            Effect::Aborted { partition } => {
-                format!("A transaction was aborted, so read_committed readers skip its records in {partition}.")
-            }
+            Effect::Aborted { partition, redone_by } => abort(partition, redone_by),
             Effect::Committed { partition } => format!("A transaction was committed in {partition}."),
             Effect::CommittedOpen { producer, partition, first } => format!(
                 "Producer {producer} went on to commit the transaction it had opened at offset {first} of {partition}."
@@ -63,6 +63,7 @@ impl Writer<'_> {
                 format!("Broker {leader} leads{}.", self.place("in", partitions))
             }
             Effect::Activated(id) => self.choose(format!("Controller {id} is now the active one."), ""),
+            Effect::SteppedDown { old, successor } => self.stepped_down(old, successor),
             Effect::Reassigned { consumer, ref partitions, after_ms } => {
                 format!(
                     "Consumer {consumer} took over {}{}.",
@@ -72,10 +73,14 @@ impl Writer<'_> {
             }
             Effect::Isr { broker, has_joined } => self.isr(broker, has_joined),
             Effect::Event(ref event) if can_tell(event, self.terms) => {
-                self.choose(story_in(self.run, event).keep_to(self.terms).first().to_string(), "")
+                self.choose(self.zombie_exit(event).unwrap_or_else(|| event_sentence(event, self.run, self.terms)), "")
             }
             Effect::Event(_) => String::new(),
-            Effect::Stored { .. } | Effect::Read { .. } | Effect::Behind { .. } => self.progress(effect),
+            Effect::Stored { .. }
+            | Effect::StoredWithoutReply { .. }
+            | Effect::Orphaned { .. }
+            | Effect::Read { .. }
+            | Effect::Behind { .. } => self.progress(effect),
         }
     }
 
@@ -98,6 +103,16 @@ impl Writer<'_> {
             Effect::Stored { producer, records, .. } => {
                 format!("Producer {producer} got {} acknowledged.", count(records, "record"))
             }
+            Effect::StoredWithoutReply { producer, partition, offset } => format!(
+                "Producer {producer}'s record is stored at offset {offset}{}, but it asked for no reply, so it can't \
+                 know that.",
+                self.place("of", &[partition])
+            ),
+            Effect::Orphaned { producer, records } => format!(
+                "Producer {producer} ended without an answer for {}, which {} in the log anyway.",
+                count(records, "record"),
+                if records == 1 { "is" } else { "are" }
+            ),
             Effect::Read { consumer, records, buffered, last } => {
                 let what = if records == 1 { format!("offset {last}") } else { count(records, "record") };
                 format!(
@@ -119,8 +134,32 @@ impl Writer<'_> {
         )
     }
 
-    fn group(&self, group: GroupIndex, phase: GroupPhase) -> String {
+    fn stepped_down(&self, old: Endpoint, successor: Endpoint) -> String {
+        if let Endpoint::Broker(_) = old {
+            return format!("Broker {old} has learned that it was replaced, and now follows broker {successor}.");
+        }
+        self.choose(format!("Controller {old} has stepped down: controller {successor} is now the active one."), "")
+    }
+
+    /// A program's exit, if another producer has a newer epoch of its producer id.
+    fn zombie_exit(&self, event: &Event) -> Option<String> {
+        let (world, EventKind::Consumer(consumer, ConsumerEvent::Handler(detail))) = (self.run.end(), &event.kind)
+        else {
+            return None;
+        };
+        let HandlerEvent::Threw(Exception::ProducerGone) = **detail else { return None };
+        let zombie = world.producers.get(&world.consumers.get(consumer)?.handler()?.settings.producer?)?;
+        let successor =
+            world.producers.values().find(|it| it.had.id == zombie.had.id && it.had.epoch > zombie.had.epoch)?;
+        Some(format!(
+            "Producer {} exits, because producer {} has taken over its transactional id.",
+            zombie.id, successor.id
+        ))
+    }
+
+    fn group(&self, group: GroupIndex, phase: GroupPhase, has_moved: bool) -> String {
         match phase {
+            GroupPhase::Stable if has_moved => self.choose(format!("Group {group} has rebalanced."), ""),
             GroupPhase::Empty => format!("Group {group} has no members left."),
             GroupPhase::Stable => self.choose(format!("Group {group} has rebalanced, and no partition has moved."), ""),
             _ => format!("Group {group} is waiting for its members, to share out the partitions again."),
@@ -138,6 +177,14 @@ impl Writer<'_> {
                 format!("Nobody waits for broker {broker}'s copy any more."),
             ),
         }
+    }
+}
+
+fn abort(partition: PartitionId, redone_by: Option<ProducerIndex>) -> String {
+    let aborted = format!("A transaction was aborted, so read_committed readers skip its records in {partition}.");
+    match redone_by {
+        Some(producer) => format!("{aborted} Producer {producer} then wrote them again, and committed."),
+        None => aborted,
     }
 }
 

@@ -1,12 +1,16 @@
 //! The summary's findings, short enough for a caption.
 
 use super::Writer;
-use crate::ids::{Endpoint, GroupId, PartitionId};
+use crate::command::Command;
+use crate::event::{EventKind, GroupEvent};
+use crate::ids::{ConsumerIndex, Endpoint, GroupId, PartitionId};
 use crate::narration::duration;
+use crate::narration::partitions::partition_list;
+use crate::outcome::effects::partition_of;
 use crate::outcome::{Change, Outcome, family};
 use crate::summary::{Cause, Client, Fault, Finding, FindingKind};
 use crate::words::{endpoint_name, explain_cause, finding_headline, sentence_case};
-use crate::world::{Process, World};
+use crate::world::{ErrorCode, Process, World};
 
 /// Kafka 4.3's default for a setting that a lesson can be blamed for, as a script writes it.
 #[must_use]
@@ -52,9 +56,9 @@ pub(super) fn unusual_setting(name: &str, value: &str) -> Option<String> {
 impl Writer<'_> {
     pub(super) fn harm(&self, finding: &Finding) -> String {
         if self.has_retention && matches!(finding.cause, Cause::RetentionTime { .. } | Cause::RetentionSize { .. }) {
-            return finding_headline(finding);
+            return finding_headline(finding) + &self.total(finding);
         }
-        let exact = explain_cause(finding.cause);
+        let exact = self.cause(finding);
         let cause =
             self.choose(exact.split_inclusive(". ").next().unwrap_or_default().trim_end(), plain(finding.cause));
         if finding.kind > FindingKind::Stuck {
@@ -62,20 +66,72 @@ impl Writer<'_> {
                 _ if finding.records > 0 => finding_headline(finding),
                 // The summary's sentence calls the client "it".
                 Some(Client::Producer(id)) if !cause.is_empty() => format!("Producer {id}: {cause}"),
+                Some(Client::Group(GroupId::Alone(id))) if cause.starts_with("It") => format!("Consumer {id}: {cause}"),
+                Some(Client::Group(GroupId::Named(id))) if cause.starts_with("It") => format!("Group {id}: {cause}"),
                 _ => cause,
             };
         }
-        // An error's name says less than the fault behind it.
-        let is_symptom = matches!(finding.cause, Cause::RetriesExhausted { .. } | Cause::DeliveryTimeout { .. });
-        let fault = finding
-            .origins
-            .iter()
-            .rev()
-            .find_map(|it| if let Cause::Fault(fault) = it.cause { fault_sentence(fault) } else { None });
-        let cause = fault.filter(|_| is_symptom).map_or(cause.clone(), |fault| self.choose(fault, cause));
+        let cause = fault_behind_silence(finding).map_or(cause.clone(), |fault| self.choose(fault, cause));
         let setting = finding.settings().iter().find_map(|it| unusual_setting(it.name, &it.value));
         format!("{} {cause}", finding_headline(finding)).trim_end().to_owned() + &setting.unwrap_or_default()
     }
+
+    fn cause(&self, finding: &Finding) -> String {
+        match finding.cause {
+            Cause::CommittedBeforeProcessing { consumer } if self.has_committed_on_close(consumer, finding) => {
+                format!("As it closed, consumer {consumer} committed all that it had polled, even unfinished work.")
+            }
+            Cause::KeyMoved => format!(
+                "Keys have moved to {} since partitions were added, so a key's new records can be read before its \
+                 old ones.",
+                partition_list(finding.partitions.iter().copied())
+            ),
+            cause => explain_cause(cause),
+        }
+    }
+
+    /// Whether a consumer's last close moved its committed offset in one of a finding's partitions.
+    fn has_committed_on_close(&self, consumer: ConsumerIndex, finding: &Finding) -> bool {
+        let close = Command::Close { consumer };
+        let Some(close) = self.run.executed().iter().rfind(|executed| executed.line.command == close) else {
+            return false;
+        };
+        let before = self.run.world_at(close.from);
+        let is_start =
+            |kind: &EventKind| matches!(kind, EventKind::Commanded(Command::Start { at }) if *at == consumer.into());
+        let mut closing = self.run.events()[close.from..].iter().take_while(|event| !is_start(&event.kind));
+        finding.tick >= before.tick
+            && closing.any(|event| match event.kind {
+                EventKind::Group(GroupEvent::OffsetCommitted { offset, sender, .. }) => {
+                    sender == Some(consumer.into())
+                        && finding.partitions.contains(&partition_of(event))
+                        && before.partition(partition_of(event)).committed(consumer) < Some(offset)
+                }
+                _ => false,
+            })
+    }
+
+    /// A sentence with a space before it, if the client had come to the same harm before.
+    fn total(&self, finding: &Finding) -> String {
+        let alike = self.earlier.iter().filter(|old| (old.kind, old.client) == (finding.kind, finding.client));
+        match alike.map(|old| old.records).sum::<usize>() {
+            0 => String::new(),
+            earlier => format!(" That makes {} in all.", earlier + finding.records),
+        }
+    }
+}
+
+/// A timeout's name says less than the fault behind it. A broker's own error says why it refused, and the fault that
+/// led to that may be long over.
+fn fault_behind_silence(finding: &Finding) -> Option<String> {
+    let (Cause::RetriesExhausted { error: ErrorCode::RequestTimedOut | ErrorCode::NetworkException, .. }
+    | Cause::DeliveryTimeout { .. }) = finding.cause
+    else {
+        return None;
+    };
+    // Only the first origin is known to have held these records up.
+    let mut relevant = finding.origins.iter().enumerate().rev().filter(|(index, it)| *index == 0 || it.is_ongoing);
+    relevant.find_map(|(_, it)| if let Cause::Fault(fault) = it.cause { fault_sentence(fault) } else { None })
 }
 
 fn fault_sentence(fault: Fault) -> Option<String> {
@@ -91,7 +147,9 @@ fn fault_sentence(fault: Fault) -> Option<String> {
 /// For a learner who lacks a term of the exact sentence.
 fn plain(cause: Cause) -> String {
     match cause {
-        Cause::Retried { .. } => "It got no reply and tried again, and the broker stored each attempt.".into(),
+        Cause::Retried { .. } => {
+            "It got no confirmation and tried again, and the broker stored that attempt too.".into()
+        }
         Cause::UncleanElection { leader, .. } => format!("Broker {leader} became the leader without having caught up."),
         Cause::Truncated { broker, .. } => {
             format!("Broker {broker} dropped the end of its log, and then became the leader.")
@@ -117,7 +175,7 @@ pub(super) fn marks(outcome: &Outcome, world: &World) -> Vec<(Endpoint, String)>
     let is_alike = |one: &Finding, other: &Finding| (family(one), one.client) == (family(other), other.client);
     for change in &outcome.changes {
         let Change::Harm(finding) = change else { continue };
-        match sums.iter_mut().find(|(first, _)| is_alike(first, finding)) {
+        match sums.iter_mut().find(|(first, _)| is_alike(first, finding) && skipper(first) == skipper(finding)) {
             Some((_, records)) => *records += finding.records,
             None => sums.push((finding, finding.records)),
         }
@@ -128,6 +186,22 @@ pub(super) fn marks(outcome: &Outcome, world: &World) -> Vec<(Endpoint, String)>
         Some((client, format!("{records}{more} {what}")))
     });
     marks.collect()
+}
+
+/// The member that committed past records without processing them.
+fn skipper(finding: &Finding) -> Option<ConsumerIndex> {
+    match finding.cause {
+        Cause::CommittedBeforeProcessing { consumer }
+        | Cause::AbortedWithoutRewind { consumer }
+        | Cause::CommittedOutsideTransaction { consumer, .. }
+        | Cause::OutputMissing { consumer }
+        | Cause::BadRecordSkipped { consumer }
+            if finding.kind == FindingKind::Skipped =>
+        {
+            Some(consumer)
+        }
+        _ => None,
+    }
 }
 
 fn mark(finding: &Finding, world: &World) -> Option<(Endpoint, &'static str)> {
@@ -143,12 +217,14 @@ fn mark(finding: &Finding, world: &World) -> Option<(Endpoint, &'static str)> {
     let client = match finding.client? {
         Client::Producer(id) => id.into(),
         Client::Group(GroupId::Alone(id)) => id.into(),
+        Client::Group(_) if let Some(id) = skipper(finding) => id.into(),
         Client::Group(group) => {
+            // A member that has lost touch may still claim a partition beside its successor.
             let reader = |id: &PartitionId| {
-                let mut readers = world.partition(*id).consumers();
-                let reader = readers
-                    .find(|it| it.place.assigned && it.node.group() == group && it.node.process() == Process::Up);
-                reader.map(|it| it.id)
+                let all = world.partition(*id).consumers();
+                let mut readers =
+                    all.filter(|it| it.place.assigned && it.node.group() == group && it.node.process() == Process::Up);
+                readers.next().filter(|_| readers.next().is_none()).map(|it| it.id)
             };
             // The count is the whole group's, so it can only go on a member that has all of these partitions.
             let first = reader(finding.partitions.first()?)?;

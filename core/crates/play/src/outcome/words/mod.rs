@@ -10,11 +10,14 @@ pub use vocabulary::untaught_term;
 
 use std::cell::Cell;
 
+use super::effects::{is_exception, partition_of};
 use super::{Change, Deadline, Effect, Outcome, Timer};
+use crate::event::{BrokerEvent, ConsumerEvent, ControllerEvent, Event, EventKind};
 use crate::frame::{Term, Terms};
 use crate::ids::{ConsumerIndex, Endpoint, GroupId, PartitionId, ProducerIndex};
-use crate::narration::partitions::partition_list;
-use crate::narration::{count, duration, endpoint_name, sentence_case};
+use crate::narration::partitions::{partition_list, without_partition};
+use crate::narration::{count, duration, endpoint_name, sentence_case, story_in};
+use crate::summary::Finding;
 use crate::timeline::Run;
 use crate::waits::{Wait, waiting_for};
 use crate::world::{Consumer, Process};
@@ -50,17 +53,19 @@ struct Writer<'a> {
     later: Cell<Option<Term>>,
     /// An earlier sentence says what retention has deleted, and why.
     has_retention: bool,
+    /// What had been found before the action.
+    earlier: &'a [Finding],
 }
 
 impl Outcome {
     /// `action` is a sentence about what was done, which is only used if that has no news of its own.
     #[must_use]
     pub fn report(&self, run: &Run, terms: Terms, action: &str) -> Report {
-        let writer =
-            Writer { run, terms, later: Cell::new(None), has_retention: self.changes.iter().any(Change::is_retention) };
+        let has_retention = self.changes.iter().any(Change::is_retention);
+        let writer = Writer { has_retention, earlier: &self.earlier, ..Writer::new(run, terms) };
         let mut told = Vec::new();
         for change in self.changes.iter().filter(|change| !is_idle_client(change)) {
-            let inevitable = self.inevitable(change);
+            let inevitable = self.inevitable(change).filter(|_| change.is_news());
             let text = inevitable.map_or_else(|| writer.change(change), |other| writer.inevitable(change, other));
             let (text, later) = (writer.named(&text), writer.later.take());
             if !text.is_empty() && told.iter().all(|other: &Told<'_>| other.text != text) {
@@ -74,9 +79,13 @@ impl Outcome {
         let timer = self.timer.map(|timer| writer.timer(timer)).unwrap_or_default();
         let chosen = self.choose_sentences(&told, action, CAPTION_CHARS.saturating_sub(timer.len()));
         let is_whole = chosen.len() == told.len() && chosen.iter().all(|(told, sentence)| told.text == *sentence);
-        let mut sentences = vec![action];
-        sentences.extend(chosen.iter().map(|(_, sentence)| sentence.as_str()));
-        sentences.extend([self.all_clear().unwrap_or_default(), &timer]);
+        let background = chosen.iter().position(|(told, _)| told.is_inevitable);
+        let mut sentences = vec![action.to_owned()];
+        for (index, (told, sentence)) in chosen.iter().enumerate() {
+            let begins_background = background == Some(index) && !matches!(told.change, Change::Harm(_));
+            sentences.push(if begins_background { after_opening("Meanwhile", sentence) } else { sentence.clone() });
+        }
+        sentences.extend([self.all_clear().unwrap_or_default().to_owned(), timer]);
         sentences.retain(|sentence| !sentence.is_empty());
         Report {
             caption: writer.named(&sentences.join(" ")),
@@ -124,19 +133,43 @@ impl Outcome {
 
     /// Only if every check of the cluster and its running clients has passed, and no record shows that anyway.
     fn all_clear(&self) -> Option<&'static str> {
-        use Effect::{Activated, Elected, Isr};
+        use Effect::{Activated, Elected, Isr, SteppedDown};
         let allows = |change: &Change| match change {
-            Change::Effect(Activated(_) | Elected { .. } | Isr { .. }) => true,
+            Change::Effect(Activated(_) | Elected { .. } | Isr { .. } | SteppedDown { .. }) => true,
             _ => is_idle_client(change),
         };
-        self.changes.iter().all(allows).then_some("Records can still be written and read.")
+        (self.is_all_working && self.changes.iter().all(allows)).then_some("Records can still be written and read.")
     }
 }
 
 /// A clause about what a client waits for, in the terms that have been taught.
 pub(crate) fn why_nothing_came(wait: &Wait, run: &Run, terms: Terms) -> String {
-    let writer = Writer { run, terms, later: Cell::new(None), has_retention: false };
+    let writer = Writer::new(run, terms);
     writer.named(&writer.clause(wait))
+}
+
+/// An event's first sentence. It only names the partition where there are several, and it matters which.
+pub(crate) fn event_sentence(event: &Event, run: &Run, terms: Terms) -> String {
+    let sentence = without_partition(event, story_in(run, event)).keep_to(terms).first().to_string();
+    let partition = partition_of(event);
+    let is_about_partition = match event.kind {
+        EventKind::Broker(BrokerEvent::DiskSlowed { .. })
+        | EventKind::Controller(ControllerEvent::MetadataAppended { .. })
+        | EventKind::Consumer(_, ConsumerEvent::CommitRefused { .. }) => false,
+        _ => event.partition.is_some() && event.kind.is_of_partition() && !is_exception(event),
+    };
+    if is_about_partition && !partition.topic.is_internal() && run.end().partitions_of_users().len() > 1 {
+        after_opening(&format!("In {partition}"), &sentence)
+    } else {
+        sentence
+    }
+}
+
+/// "Meanwhile, broker 2 leads."
+fn after_opening(opening: &str, sentence: &str) -> String {
+    let mut letters = sentence.chars();
+    let first: String = letters.next().into_iter().flat_map(char::to_lowercase).collect();
+    format!("{opening}, {first}{}", letters.as_str())
 }
 
 /// A client that had already ended. The picture says so.
@@ -150,7 +183,11 @@ fn rounded_up(ms: i64) -> i64 {
     (ms + unit_ms - 1) / unit_ms * unit_ms
 }
 
-impl Writer<'_> {
+impl<'a> Writer<'a> {
+    fn new(run: &'a Run, terms: Terms) -> Self {
+        Writer { run, terms, later: Cell::new(None), has_retention: false, earlier: &[] }
+    }
+
     /// A client with a name of its own needs no "producer" before it.
     fn named(&self, text: &str) -> String {
         let world = self.run.end();
@@ -204,14 +241,14 @@ impl Writer<'_> {
     /// `other` is the same change in the run without the action.
     fn inevitable(&self, change: &Change, other: &Change) -> String {
         let text = self.change(change);
+        let (Change::Harm(own), Change::Harm(other)) = (change, other) else { return text };
         let (what, why) = text.split_once(". ").unwrap_or((text.trim_end_matches('.'), ""));
-        let anyway = match (change, other) {
-            (Change::Harm(own), Change::Harm(other)) if own.records != other.records => {
-                format!(". Without your action, it would have been {}", other.records)
-            }
-            _ => ", which would have happened anyway".to_owned(),
+        let comparison = if own.records == other.records {
+            "That would have happened without your action too".to_owned()
+        } else {
+            format!("Without your action, it would have been {}", other.records)
         };
-        format!("{what}{anyway}. {why}").trim_end().to_owned()
+        format!("{what}. {comparison}. {why}").trim_end().to_owned()
     }
 
     /// Whether some of a producer's records wait for something else.
@@ -245,6 +282,7 @@ impl Writer<'_> {
             Deadline::MemberSession(id) => format!("the group gives up on consumer {id}"),
             Deadline::ReplicaLag(id) => self
                 .choose(format!("broker {id} is dropped from the ISR"), format!("Kafka stops waiting for broker {id}")),
+            Deadline::Refetch(id) => format!("broker {id} stops waiting for a reply that was lost, and fetches again"),
             Deadline::Request(id) => format!("producer {id}'s request times out"),
             Deadline::Delivery(id) => format!("producer {id} gives up"),
             Deadline::Transaction => "the open transaction times out".to_owned(),

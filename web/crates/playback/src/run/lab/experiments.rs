@@ -80,6 +80,8 @@ impl Lab {
         }
         let mut folded = self.experiments.folded.write_value();
         let outcome = experiment.outcome(folded.get_or_insert_with(|| FoldedRun::new(self.lesson())));
+        let hidden = untrack(|| self.playback.picture()).map(|picture| picture.hidden(experiment.run.end()));
+        let outcome = outcome.without(&hidden.unwrap_or_default());
         let (mut report, cast) =
             (experiment.report(&outcome, self.playback.terms.get_untracked()), self.playback.cast());
         report.list.iter_mut().chain([&mut report.caption]).for_each(|text| *text = cast.caption(&text));
