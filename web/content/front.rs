@@ -52,23 +52,40 @@ pub(super) fn failing_over(broker: BrokerId) -> String {
     format!("The controller has given up on broker {broker}. The other brokers are taking over its work.")
 }
 
-pub(super) fn failed_over(broker: BrokerId, lost: usize) -> String {
+pub(super) fn failed_over(broker: BrokerId, lost: Losses) -> String {
     format!("Orders are flowing again without broker {broker}. {}", losses(lost))
 }
 
 pub(super) fn catching_up(broker: BrokerId) -> String {
-    format!("Broker {broker} has restarted. It has to rejoin the cluster and copy the orders that it missed.")
+    format!("Broker {broker} has restarted. It has to rejoin the cluster and copy any orders that it missed.")
 }
 
-pub(super) fn recovered(broker: BrokerId, lost: usize) -> String {
+pub(super) fn recovered(broker: BrokerId, lost: Losses) -> String {
     format!("Broker {broker} has caught up, so every copy is in sync again. {}", losses(lost))
 }
 
-fn losses(lost: usize) -> String {
-    match lost {
-        0 => "Not one order was lost.".to_owned(),
-        _ => format!("The cluster lost {}.", count(lost, "order")),
+/// The orders that aren't in the cluster, by who dropped them.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) struct Losses {
+    pub by_cluster: usize,
+    pub in_checkout_crashes: usize,
+    /// Checkout gave up on these, which may have been stored all the same.
+    pub failed: usize,
+}
+
+fn losses(Losses { by_cluster, in_checkout_crashes, failed }: Losses) -> String {
+    let mut sentences = Vec::new();
+    if by_cluster > 0 {
+        sentences.push(format!("The cluster lost {}.", count(by_cluster, "order")));
     }
+    if in_checkout_crashes > 0 {
+        let orders = count(in_checkout_crashes, "order");
+        sentences.push(format!("Checkout lost {orders} that it hadn't delivered when it crashed."));
+    }
+    if failed > 0 {
+        sentences.push(format!("Checkout gave up on {}.", count(failed, "order")));
+    }
+    if sentences.is_empty() { "Not one order was lost.".to_owned() } else { sentences.join(" ") }
 }
 
 pub(super) fn explain(entity: Entity) -> &'static str {

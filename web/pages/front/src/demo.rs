@@ -1,5 +1,6 @@
 //! The front page's cluster, in which every machine can be crashed. Nothing here depends on the browser.
 
+use kafka_lab_analysis::words::sentence_case;
 use kafka_lab_model::ids::{BrokerId, Endpoint, Tick};
 use kafka_lab_picture::cluster::{
     BrokerBox, ClusterFrame, ClusterState, Entity, Health, Lesson, Note, ReplicaRole, controller_label,
@@ -9,7 +10,7 @@ use kafka_lab_play::live::LiveCluster;
 use kafka_lab_sim::command::{Command, Script};
 use kafka_lab_sim::world::Role;
 
-use super::words;
+use super::words::{self, Losses};
 
 /// The sandbox's first starting point.
 const SCRIPT: &str = include_str!("../../../content/sandbox-shop.lab");
@@ -73,8 +74,14 @@ impl Demo {
         frame.adapt_to(Lesson::new(Terms::ALL.without(Term::Acks), Vec::new()));
         frame.state.brokers.iter_mut().for_each(|broker| broker.node.notes.retain(|note| *note != Note::Fenced));
         let count = frame.state.controllers.len();
-        frame.state.controllers.iter_mut().for_each(|node| node.name = controller_label(&node.name, count));
-        ClusterFrame { caption: narration.unwrap_or(frame.caption), ..frame }
+        let mut caption = narration.unwrap_or(frame.caption);
+        for node in &mut frame.state.controllers {
+            let name = node.full_name();
+            caption = caption.replace(&name, words::CONTROLLER);
+            caption = caption.replace(&sentence_case(name), &sentence_case(words::CONTROLLER.to_owned()));
+            node.name = controller_label(&node.name, count);
+        }
+        ClusterFrame { caption, ..frame }
     }
 
     /// A caption for a newcomer, about one broker. Other failures get the usual caption instead.
@@ -92,14 +99,22 @@ impl Demo {
         };
         let victim = victim.first().filter(|_| others.iter().all(is_in_sync))?;
         let is_flowing = state.producers.iter().all(|producer| producer.backlog.delayed.is_empty());
-        let lost = self.cluster.summarizer().counts().lost;
+        let holds_up_writes = victim.replicas.iter().any(|row| row.role != ReplicaRole::OutOfSync);
+        let lost = self.losses();
         Some(match victim.node.health {
-            Health::Up if is_in_sync(victim) && is_flowing && self.has_rejoined(id) => words::recovered(id, lost),
+            Health::Up if is_in_sync(victim) && self.has_rejoined(id) => words::recovered(id, lost),
             Health::Up => words::catching_up(id),
-            _ if !victim.node.notes.contains(&Note::Fenced) => words::undetected(id),
+            _ if !victim.node.notes.contains(&Note::Fenced) => return holds_up_writes.then(|| words::undetected(id)),
             _ if is_flowing => words::failed_over(id, lost),
             _ => words::failing_over(id),
         })
+    }
+
+    fn losses(&self) -> Losses {
+        let (summarizer, producers) = (self.cluster.summarizer(), self.cluster.world().producers.keys());
+        let (counts, in_checkout_crashes) =
+            (summarizer.counts(), producers.map(|id| summarizer.lost_in_crashes(*id)).sum());
+        Losses { by_cluster: counts.lost - in_checkout_crashes, in_checkout_crashes, failed: counts.failed }
     }
 
     /// After a quick restart, the ISR still lists a broker that isn't replicating yet.
@@ -146,9 +161,12 @@ mod tests {
         assert_eq!(demo.frame().caption, words::HEALTHY);
         demo.toggle(None);
         let Some((Endpoint::Broker(id), true)) = demo.target(None) else { panic!("no broker is down") };
-        assert_eq!(captions(&mut demo), [words::undetected(id), words::failing_over(id), words::failed_over(id, 0)]);
+        assert_eq!(
+            captions(&mut demo),
+            [words::undetected(id), words::failing_over(id), words::failed_over(id, Losses::default())]
+        );
         demo.toggle(None);
-        assert_eq!(captions(&mut demo), [words::catching_up(id), words::recovered(id, 0)]);
+        assert_eq!(captions(&mut demo), [words::catching_up(id), words::recovered(id, Losses::default())]);
     }
 
     #[test]
@@ -172,10 +190,38 @@ mod tests {
     }
 
     #[test]
+    fn what_checkout_loses_in_a_crash_is_not_blamed_on_the_cluster() {
+        let mut demo = Demo::new();
+        let checkout = endpoint(demo.frame().state.producers[0].node.entity);
+        demo.toggle(None);
+        demo.advance(5_000);
+        demo.toggle(checkout);
+        demo.advance(1_000);
+        demo.toggle(None);
+        demo.toggle(None);
+        demo.advance(30_000);
+        let (ClusterFrame { state, caption, .. }, lost) = (demo.frame(), demo.cluster.summarizer().counts().lost);
+        let blame = format!("again. Checkout lost {lost} orders that it hadn't delivered when it crashed.");
+        assert!(lost > 1 && caption.ends_with(&blame), "{caption}");
+        assert!(state.producers[0].node.notes.contains(&Note::Lost(lost)));
+        let mut notes = state.brokers.iter().flat_map(|broker| &broker.replicas).flat_map(|row| &row.notes);
+        assert!(!notes.any(|note| matches!(note, Note::Lost(_))));
+    }
+
+    #[test]
+    fn the_caption_calls_the_controller_what_the_picture_does() {
+        let mut demo = Demo::new();
+        demo.toggle(endpoint(demo.frame().state.controllers[0].entity));
+        let captions = captions(&mut demo);
+        assert!(captions[0].starts_with("The controller crashed."), "{captions:?}");
+        assert!(captions.iter().all(|caption| !caption.contains("k1")), "{captions:?}");
+    }
+
+    #[test]
     fn an_instant_restart_is_not_an_instant_recovery() {
         let (mut demo, id) = (Demo::new(), BrokerId(2));
         demo.toggle(Some(id.into()));
         demo.toggle(None);
-        assert_eq!(captions(&mut demo), [words::catching_up(id), words::recovered(id, 0)]);
+        assert_eq!(captions(&mut demo), [words::catching_up(id), words::recovered(id, Losses::default())]);
     }
 }

@@ -303,6 +303,12 @@ impl Summarizer {
         self.cluster.stop_requests.contains_key(&broker.into()) && self.process_fault(broker.into()).is_none()
     }
 
+    /// The lost records that a producer hadn't delivered when it crashed. No broker had promised to keep them.
+    pub fn lost_in_crashes(&self, producer: ProducerIndex) -> usize {
+        self.producers.lost_in_crashes.get(&producer).copied().unwrap_or(0)
+    }
+
+    /// All other lost records.
     pub fn lost_in(&self, partition: PartitionId) -> usize {
         self.producers.lost_by_partition.get(&partition).copied().unwrap_or(0)
     }

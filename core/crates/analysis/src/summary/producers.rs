@@ -31,7 +31,10 @@ pub(super) struct Producers {
     given: LiteMap<ProducerIndex, u32>,
     pub sends: RedBlackTreeMapSync<RecordId, SentRecord>,
     pub counts: LiteMap<ProducerIndex, WriteCounts>,
+    /// Without those in `lost_in_crashes`.
     pub lost_by_partition: LiteMap<PartitionId, usize>,
+    /// The lost records that a producer hadn't delivered when it crashed.
+    pub lost_in_crashes: LiteMap<ProducerIndex, usize>,
     pub acknowledged: usize,
     pub duplicated: usize,
     /// About records that are no longer kept.
@@ -244,7 +247,10 @@ impl Producers {
         *counts.of(after) += 1;
         self.duplicated = self.duplicated + usize::from(send.is_duplicated()) - usize::from(was_duplicated);
         if (before == WriteState::Lost) != (after == WriteState::Lost) {
-            let lost = self.lost_by_partition.entry(send.partition).or_default();
+            let lost = match send.outcome {
+                Outcome::Orphaned(_) => self.lost_in_crashes.entry(id.producer).or_default(),
+                _ => self.lost_by_partition.entry(send.partition).or_default(),
+            };
             *lost = if after == WriteState::Lost { *lost + 1 } else { *lost - 1 };
         }
         if self.sources.get(&id.producer) == Some(&Source::Durable) {

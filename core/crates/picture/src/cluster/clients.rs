@@ -71,6 +71,8 @@ impl Source<'_> {
 
     fn producer(self, producer: &Producer) -> Client {
         let (mut node, mut backlog) = (self.node(producer.id.into()), Backlog::default());
+        let lost = self.records.lost_in_crashes(producer.id);
+        node.notes.extend((lost > 0).then_some(Note::Lost(lost)));
         if producer.ended {
             return Client { node, connections: Vec::new(), backlog, queues: Vec::new() };
         }

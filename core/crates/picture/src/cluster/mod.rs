@@ -279,6 +279,9 @@ pub trait RecordFacts: std::fmt::Debug {
     fn skipped_by(&self, _: GroupId) -> usize {
         0
     }
+    fn lost_in_crashes(&self, _: ProducerIndex) -> usize {
+        0
+    }
 }
 
 impl RecordFacts for Ledger {
@@ -294,6 +297,10 @@ impl RecordFacts for Ledger {
 impl RecordFacts for Summarizer {
     fn skipped_by(&self, group: GroupId) -> usize {
         self.skipped_by(group)
+    }
+
+    fn lost_in_crashes(&self, producer: ProducerIndex) -> usize {
+        self.lost_in_crashes(producer)
     }
 
     fn lost_in(&self, partition: PartitionId) -> usize {
