@@ -27,8 +27,11 @@ pub mod score {
     pub const FAILED: &str = "failed";
     pub const MORE_FAILED: &str = "more failed";
     pub const LOST: &str = "lost";
+    pub const MORE_LOST: &str = "more lost";
     pub const TWICE: &str = "twice";
+    pub const MORE_TWICE: &str = "more twice";
     pub const SKIPPED: &str = "skipped";
+    pub const MORE_SKIPPED: &str = "more skipped";
 }
 
 pub mod explanation {

@@ -29,17 +29,19 @@ pub fn has_score(picture: &PictureText) -> bool {
 pub fn figures(counts: Counts, before: Counts, terms: Terms) -> impl Iterator<Item = Figure> {
     let has_replicas = terms.contains(Term::InSyncReplicas);
     let when_any = |value: usize| (value > 0).then_some(value);
-    let harm = |of: fn(Counts) -> usize| when_any(of(counts).saturating_sub(of(before)));
+    // The picture may still count the earlier harm too.
+    let harm = |first, further, of: fn(Counts) -> usize| {
+        (if of(before) > 0 { further } else { first }, when_any(of(counts).saturating_sub(of(before))), "is-harm")
+    };
     let all = [
         (words::SENT, (!has_replicas).then_some(counts.sent), ""),
         (words::ACKNOWLEDGED, has_replicas.then_some(counts.acknowledged), ""),
         (words::WAITING, has_replicas.then_some(counts.pending), "is-warning"),
         (words::READ, when_any(counts.read), ""),
-        // A producer's card counts all of its failures.
-        (if before.failed > 0 { words::MORE_FAILED } else { words::FAILED }, harm(|it| it.failed), "is-harm"),
-        (words::LOST, harm(|it| it.lost), "is-harm"),
-        (words::TWICE, harm(|it| it.duplicated), "is-harm"),
-        (words::SKIPPED, harm(|it| it.skipped), "is-harm"),
+        harm(words::FAILED, words::MORE_FAILED, |it| it.failed),
+        harm(words::LOST, words::MORE_LOST, |it| it.lost),
+        harm(words::TWICE, words::MORE_TWICE, |it| it.duplicated),
+        harm(words::SKIPPED, words::MORE_SKIPPED, |it| it.skipped),
     ];
     all.into_iter().filter_map(|(name, value, class)| Some(Figure { name, value: value?, class }))
 }
