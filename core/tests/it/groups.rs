@@ -196,7 +196,7 @@ fn a_member_that_was_stuck_cannot_commit() {
              312011 Group g1 has a new assignment.
              312012 Consumer c2 now has 1 partition.
              312012 Partition 0: Consumer c2 gets the partition, and reads it from offset 0.
-             365000 Partition 0: Consumer c1 can't commit: UNKNOWN_MEMBER_ID. Whoever resumes from the committed offset will read its records again.
+             365000 Partition 0: Consumer c1 can't commit: UNKNOWN_MEMBER_ID. Whoever resumes from the committed offset may read its records again.
              370007 Consumer c1 asks to join group g1.
              370007 Partition 0: Consumer c1 has lost the partition. Another consumer may already be reading it.
              370010 Group g1 is rebalancing, so all its members have to rejoin.

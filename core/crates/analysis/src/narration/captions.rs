@@ -12,7 +12,7 @@ use crate::rules::storage::StorageRule;
 use crate::seam::Part;
 use crate::state::{Asking, Role};
 use crate::waits::is_lost;
-use crate::world::{FETCH_BACKOFF_MS, PartitionView, Process, World};
+use crate::world::{BrokerView, FETCH_BACKOFF_MS, PartitionView, Process, World};
 
 /// The rule at work, with this moment's numbers: the queue's, what tables are, else the high watermark's.
 #[must_use]
@@ -217,12 +217,13 @@ fn no_leader(view: PartitionView<'_>) -> Sentence {
     let say = Sentence::new();
     match last_fit(view) {
         _ if view.world.brokers.is_empty() => say.say("Nothing has happened yet."),
-        Some(id) => {
-            let is_up = view.world.process(id.into()) == Process::Up;
-            let until = say.say("There is no leader until ").span(broker(id));
-            until.say(if is_up { " has finished starting." } else { " is back." })
+        Some(id) if view.world.process(id.into()) != Process::Up => {
+            say.say("There is no leader until ").span(broker(id)).say(" is back.")
         }
-        None => say.say("There is no leader right now."),
+        Some(id) if view.world.brokers.get(&id).is_some_and(|broker| !broker.duties.caught_up) => {
+            say.say("There is no leader until ").span(broker(id)).say(" has finished starting.")
+        }
+        _ => say.say("There is no leader right now."),
     }
 }
 
@@ -255,9 +256,9 @@ pub fn caption_of_partitions(world: &World) -> Sentence {
     let ends = |partition: PartitionId| {
         let view = world.partition(partition);
         // Records are there even while nobody leads.
-        let longest = view.brokers().map(|broker| broker.log.log_end().0).max();
-        let end = view.leader().map(|(leader, _)| leader.log.log_end().0).or(longest).unwrap_or(0);
-        (partition, end)
+        let length = |broker: BrokerView<'_>| broker.log.log_end().0 - broker.log.log_start.0;
+        let longest = view.brokers().map(length).max();
+        (partition, view.leader().map(|(leader, _)| length(leader)).or(longest).unwrap_or(0))
     };
     let ends: Vec<(PartitionId, i64)> = world.partitions_of_users().into_iter().map(ends).collect();
     let all: i64 = ends.iter().map(|(_, end)| *end).sum();
@@ -265,7 +266,8 @@ pub fn caption_of_partitions(world: &World) -> Sentence {
     // How records are spread is a question of one topic.
     let is_one_topic =
         ends.iter().all(|(partition, _)| ends.first().is_some_and(|(first, _)| first.topic == partition.topic));
-    let all = if is_one_topic { all } else { 0 };
+    // A transaction's markers take up offsets, but aren't records.
+    let all = if is_one_topic && !world.has_transactions() { all } else { 0 };
     match ends.iter().max_by_key(|(partition, end)| (*end, std::cmp::Reverse(*partition))) {
         Some((partition, most)) if all >= 4 && *most == all => {
             say.noun(Noun::Data, partition_first(*partition)).say(" has all ").noun(Noun::Data, all).say(" records.")

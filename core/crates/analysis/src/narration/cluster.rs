@@ -49,7 +49,7 @@ fn at_machines(kind: &EventKind) -> Option<Sentence> {
         }
         EventKind::Process(ProcessEvent::Started { at }) => subject(*at).say(" starts."),
         EventKind::Process(ProcessEvent::Froze { at }) => subject(*at).say(" freezes. Its connections stay open."),
-        EventKind::Process(ProcessEvent::Thawed { at }) => subject(*at).say(" resumes as if nothing had happened."),
+        EventKind::Process(ProcessEvent::Thawed { at }) => subject(*at).say(" resumes."),
         EventKind::Process(ProcessEvent::StopAsked { broker: id }) => {
             subject(*id).say(" wants to stop, and asks the controller for permission.")
         }

@@ -39,7 +39,7 @@ pub(super) fn commit_failed(who: Sentence, error: ErrorCode) -> Sentence {
         }
         ErrorCode::RequestTimedOut => ". It has run out of time to retry, and can't tell whether the commit was saved.",
         ErrorCode::UnknownTopicId => ". The topic has been deleted.",
-        _ => ". Whoever resumes from the committed offset will read its records again.",
+        _ => ". Whoever resumes from the committed offset may read its records again.",
     })
 }
 

@@ -29,8 +29,7 @@ pub(super) fn at_producers(kind: &EventKind) -> Option<Sentence> {
             let ends = subject(*producer).say("'s program ends abruptly");
             match unsent.len() {
                 0 => ends.say("."),
-                1 => ends.say(", with 1 record unsent. That record existed nowhere else."),
-                several => ends.say(format!(", with {several} records unsent. They existed nowhere else.")),
+                unsent => ends.say(format!(", with {} unsent.", records(unsent))),
             }
         }
         EventKind::Producer(producer, ProducerEvent::FlushAsked) => {

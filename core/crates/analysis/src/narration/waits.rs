@@ -3,7 +3,7 @@
 use kafka_lab_sim::features::FaultAction;
 
 use super::{count, duration, endpoint_name};
-use crate::ids::BrokerId;
+use crate::ids::{BrokerId, Endpoint};
 use crate::waits::{Blocker, Elections, Wait};
 use crate::world::Process;
 
@@ -95,7 +95,13 @@ fn blocker_clause(blocker: &Blocker, wording: Wording) -> String {
         Blocker::LinkDown { link, is_cut } => {
             let fate = if *is_cut { "dropped" } else { "held up" };
             let exact = format!("messages from {} to {} are {fate}", endpoint_name(link.from), endpoint_name(link.to));
-            wording.choose(exact, "the broker is cut off from the rest of the cluster")
+            match (link.from, link.to) {
+                (Endpoint::Controller(_), other) | (other, Endpoint::Controller(_)) => wording.choose(
+                    exact,
+                    format!("{} is out of touch with the server that appoints leaders", endpoint_name(other)),
+                ),
+                _ => exact,
+            }
         }
         Blocker::Listener { broker, address } => {
             format!("it can't connect to {address}, which broker {broker} advertises")

@@ -126,6 +126,7 @@ impl Cache {
     pub(super) fn caption(&self) -> String {
         match self.readers.iter().filter(|it| it.needs_disk).count() {
             0 if self.readers.iter().all(|it| it.recent.memory == 0) => "Nobody has read anything lately.".into(),
+            0 if self.readers.iter().any(|it| it.recent.memory == 0) => "No consumer needs the disk.".into(),
             0 => "Everyone reads from memory.".into(),
             1 => "One consumer's latest read came from the disk.".into(),
             several => format!("{several} consumers have to share the disk."),

@@ -275,7 +275,8 @@ impl Counts {
         let Some(counter) = &self.counter else { return "Nothing counts these records yet.".into() };
         let label = |id| self.totals.iter().find(|it| it.id == id).map_or("its window", |it| &it.label);
         match (self.inputs.last(), self.clock) {
-            _ if counter.health != Health::Up => "The totals in memory are gone. The changelog still has them.".into(),
+            _ if counter.health == Health::Frozen => format!("{} is frozen, and counts nothing.", counter.name),
+            _ if counter.health != Health::Up => "The totals in memory are gone. Only the changelog is left.".into(),
             _ if self.is_restored => "The totals are back from the changelog.".into(),
             (Some(last), Some(clock)) if last.fate == Fate::Dropped => {
                 let closed_at = minutes(clock.closes_at(last.total));

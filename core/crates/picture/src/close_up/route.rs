@@ -84,10 +84,13 @@ impl Route {
     pub const LOG_LABEL: &'static str = "log";
 
     pub(super) fn caption(&self) -> String {
-        match self.hops.iter().filter(|hop| hop.batch.is_some()).count() {
-            0 => "Nothing has been sent yet.",
-            1 => "The batch is on its way to the leader.",
-            _ => "The leader sets the offset and the epoch, and passes on the rest as it came.",
+        match self.leader {
+            Some(leader) if self.hops.get(leader).is_some_and(|hop| hop.batch.is_some()) => {
+                "The leader sets the offset and the epoch, and passes on the rest as it came."
+            }
+            // The producer's hop only comes before it once there is a batch.
+            Some(0) => "Nothing has been sent yet.",
+            _ => "The batch hasn't reached the leader.",
         }
         .into()
     }

@@ -145,6 +145,9 @@ impl Scene<'_> {
                 both + only_local
             ),
             _ if both > 0 => format!("The store has a copy of {}.", count(both, "record")),
+            _ if readable_replica(self.view).is_some_and(|(_, it)| it.log.log_start > Offset::ZERO) => {
+                "The store has none of the log's records.".into()
+            }
             _ => "Nothing has been copied to the store yet.".into(),
         }
     }

@@ -77,7 +77,7 @@ impl Source<'_> {
             Entity::Producer(id) => {
                 (id.into(), format!("{name} can't yet deliver records to {}", partition_list(delayed)))
             }
-            Entity::Member(id) => (id.into(), format!("{name} is falling behind")),
+            Entity::Member(id) => (id.into(), format!("{name} is behind")),
             _ => return None,
         };
         let mut waits = delayed.iter().flat_map(|id| waiting_for(self.world.partition(*id), endpoint));

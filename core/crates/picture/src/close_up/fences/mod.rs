@@ -227,8 +227,11 @@ impl Fences {
         let (name, twice) = (&self.output.name, self.output.entries.iter().filter(|it| it.state == EntryState::Twice));
         let passed = self.gates.iter().filter(|it| it.check.as_ref().is_some_and(|check| check.has_passed));
         let causes = Vec::from_iter(passed.map(|it| it.fence.trouble())).join(" and ");
-        match &Vec::from_iter(twice.map(|it| it.key.as_str()))[..] {
+        let keys = Vec::from_iter(twice.map(|it| it.key.as_str()));
+        let has_third = keys.iter().enumerate().any(|(index, key)| keys[..index].contains(key));
+        match &keys[..] {
             [] => format!("Nothing counts twice in {name}."),
+            keys if has_third => format!("There are {} {name} too many.", keys.len()),
             keys if causes.is_empty() => format!("There are two {name} for {}.", keys.join(" and ")),
             keys => sentence_case(format!("{causes} got through, so there are two {name} for {}.", keys.join(" and "))),
         }

@@ -7,6 +7,7 @@ use crate::event::{Event, EventKind, LogEvent};
 use crate::frame::picture::{Annotation, Host, Instrument, Parcel, ParcelState, Row, Tone};
 use crate::frame::{Cell, CellKind, CompactionView, Frame, dirty_words};
 use crate::ids::{Offset, Tick};
+use crate::rules::record_retention::RecordRetention;
 use crate::seam::Part;
 use crate::state::RunningCleaning;
 use crate::words::{count, duration};
@@ -107,7 +108,12 @@ pub(super) fn cleaner(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
         ["record", "as its rule decided", "applying its rule", "The cleaner only copies what its rule keeps."]
     } else {
         let caption = "The cleaner rewrites the log without the records that were replaced.";
-        ["old record", "the latest of each key stays in place", "removing the older ones", caption]
+        let result = if cleaning.cleaned.gone.iter().any(|gone| gone.why == RecordRetention::Expired) {
+            "an expired tombstone takes its key with it"
+        } else {
+            "the latest of each key stays in place"
+        };
+        ["old record", result, "removing the older ones", caption]
     };
     if view.latest.is_none() {
         let headline = format!("{} removed", count(cleaning.cleaned.gone.len(), noun));

@@ -8,6 +8,7 @@ use crate::groups::GroupPhase;
 use crate::groups::member::Step;
 use crate::ids::{GroupId, GroupIndex, TopicName};
 use crate::seam::Part;
+use crate::waits::at_coordinator;
 use crate::words::duration;
 use crate::world::{Consumer, Process};
 
@@ -129,7 +130,9 @@ pub(super) fn poll_timer(context: &Context<'_>, args: &[&str], frame: &mut Frame
             let detail = format!("it didn't poll for {}", duration(limit_ms));
             announce(frame, id, format!("{id} lost its partitions"), detail, tone);
         } else if member.step == Step::Member {
-            announce(frame, id, format!("{id} is stuck"), "but it still sends heartbeats", tone);
+            let is_heard = at_coordinator(context.world, id.into()).is_empty();
+            let detail = if is_heard { "but it still sends heartbeats" } else { "" };
+            announce(frame, id, format!("{id} is stuck"), detail, tone);
         }
     }
 }

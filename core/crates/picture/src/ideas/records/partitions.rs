@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use super::{Context, Log, announce, clear_pending, draw, flow, logs, next_sent, only, partition_of, sent};
 use crate::command::Link;
+use crate::event::{ConsumerEvent, EventKind};
 use crate::frame::picture::{Annotation, Chip, Counter, Focus, Host, Instrument, Parcel, Tone};
 use crate::frame::{Cell, Frame, ReaderMark, ReaderMarkKind};
 use crate::ideas::parse_subject;
@@ -187,7 +188,17 @@ pub(super) fn overtaking(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
     let Some((fast, newer)) = read.max_by_key(|(_, cell)| cell.record) else { return };
     let Some((slow, older)) = unread.min_by_key(|(_, cell)| cell.record) else { return };
     let is_new = context.step_events().iter().filter_map(|event| sent(event)).any(|(_, it)| it.record == newer.record);
-    if !is_new || !older.record.zip(newer.record).is_some_and(|(old, new)| old.producer == new.producer && old < new) {
+    // A reader may have jumped over it.
+    let was_read = context.step_events().iter().any(|event| match &event.kind {
+        EventKind::Consumer(_, ConsumerEvent::RecordsRead { records, .. }) => {
+            records.iter().any(|(_, id)| Some(*id) == newer.record)
+        }
+        _ => false,
+    });
+    if !is_new
+        || !was_read
+        || !older.record.zip(newer.record).is_some_and(|(old, new)| old.producer == new.producer && old < new)
+    {
         return;
     }
     let (detail, tone) = match older.key.is_some() && older.key == newer.key {

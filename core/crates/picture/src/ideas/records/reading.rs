@@ -1,12 +1,15 @@
 //! Inside a consumer: its two offsets, what its polls returned, and what its program did with that.
 
+use std::ops::Range;
+
 use super::{Context, announce, consumers, draw, drawn_consumers, logs, marked, partition_of, tray, written};
+use crate::command::OffsetReset;
 use crate::event::{ConsumerEvent, EventKind, ProcessEvent};
 use crate::frame::Frame;
 use crate::frame::picture::{Parcel, ParcelState, Tone};
 use crate::goal::work::progress;
-use crate::ids::{ConsumerIndex, Endpoint, Offset};
-use crate::queries::live_position;
+use crate::ids::{ConsumerIndex, Endpoint, Offset, PartitionId};
+use crate::queries::{live_position, readable_replica};
 use crate::state::Place;
 use crate::words::count;
 
@@ -58,7 +61,7 @@ pub(super) fn jump(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
 /// What each consumer last received, or else the records that were deleted before it could read them.
 pub(super) fn last_poll(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
     for id in consumers(context, args, frame) {
-        let (mut records, mut missed) = (Vec::new(), 0);
+        let (mut records, mut missed, mut why) = (Vec::new(), 0, "");
         for (moment, event) in context.events().iter().enumerate().rev() {
             match &event.kind {
                 EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { records: read, position, .. })
@@ -68,7 +71,11 @@ pub(super) fn last_poll(context: &Context<'_>, args: &[&str], frame: &mut Frame)
                     records = written(context, partition_of(event), first..*position);
                     records.retain(|(at, _)| read.binary_search_by_key(at, |(offset, _)| *offset).is_ok());
                 }
-                EventKind::Consumer(consumer, ConsumerEvent::PositionReset { from, to, .. }) if *consumer == id => {
+                EventKind::Consumer(consumer, ConsumerEvent::PositionReset { from, to, reset }) if *consumer == id => {
+                    why = match reset {
+                        OffsetReset::Earliest => "deleted before it could read them",
+                        _ => "its position was no longer in the log",
+                    };
                     missed = if moment >= context.step_start { to.0 - from.0 } else { 0 };
                 }
                 EventKind::Consumer(
@@ -85,7 +92,7 @@ pub(super) fn last_poll(context: &Context<'_>, args: &[&str], frame: &mut Frame)
         tray(frame, id, label, records.into_iter().map(|(_, record)| record).collect(), 2);
         if missed > 0 {
             let headline = format!("{id} missed {}", count(missed, "record"));
-            announce(frame, id, headline, "deleted before it could read them", Tone::Danger);
+            announce(frame, id, headline, why, Tone::Danger);
         }
     }
 }
@@ -138,11 +145,24 @@ pub(super) fn work(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
             announce(frame, id, format!("{names} {verb} again"), cause(false), Tone::Danger);
         }
         if let Some(names) = names(ParcelState::Missing) {
-            announce(frame, id, format!("{names} never {verb}"), cause(true), Tone::Danger);
+            // It has yet to find out about some of them.
+            let is_unaware = context.world.assigned_partitions(id).any(|it| !deleted_ahead(context, it, id).is_empty());
+            let cause = if is_unaware { String::new() } else { cause(true) };
+            announce(frame, id, format!("{names} never {verb}"), cause, Tone::Danger);
         }
         draw::clear_notes(frame, id);
         tray(frame, id, format!("orders {verb}"), records, 3);
     }
+}
+
+/// The offsets that were deleted before a consumer had fetched them, and that it has yet to jump over.
+fn deleted_ahead(context: &Context<'_>, partition: PartitionId, id: ConsumerIndex) -> Range<Offset> {
+    let view = context.world.partition(partition);
+    let (Some((_, replica)), Some(place)) = (readable_replica(view), view.place(id).filter(|_| !context.asking)) else {
+        return Offset::ZERO..Offset::ZERO;
+    };
+    let fetched_to = place.buffer.last().map_or(place.position, |batch| batch.next_offset());
+    fetched_to..replica.log.log_start
 }
 
 fn work_of(context: &Context<'_>, id: ConsumerIndex) -> Vec<Parcel> {
@@ -150,7 +170,12 @@ fn work_of(context: &Context<'_>, id: ConsumerIndex) -> Vec<Parcel> {
     let mut records = Vec::new();
     for view in context.world.assigned_partitions(id).map(|partition| context.world.partition(partition)) {
         let (partition, next) = (view.id, live_position(view, id).or(view.committed(id)));
+        let deleted = deleted_ahead(context, partition, id);
         for (offset, record) in written(context, partition, Offset::ZERO..Offset(i64::MAX)) {
+            if deleted.contains(&offset) && !progress.contains_key(&(partition, offset)) {
+                records.push(marked(record, ParcelState::Missing, "never"));
+                continue;
+            }
             records.extend(progress.get(&(partition, offset)).and_then(|work| match work.done {
                 0 if work.is_skipped && next.is_some_and(|next| offset < next) => {
                     Some(marked(record, ParcelState::Missing, "never"))
@@ -191,10 +216,13 @@ fn cause_of(context: &Context<'_>, id: ConsumerIndex, is_skip: bool) -> String {
                     _ => continue,
                 }
             }
-            EventKind::Consumer(consumer, ConsumerEvent::PositionReset { from, to, .. })
+            EventKind::Consumer(consumer, ConsumerEvent::PositionReset { from, to, reset })
                 if *consumer == id && is_skip && to > from =>
             {
-                "came back after they were deleted"
+                match reset {
+                    OffsetReset::Earliest => "came back after they were deleted",
+                    _ => "was reset to a later offset",
+                }
             }
             EventKind::Consumer(consumer, ConsumerEvent::PositionSought { from, to })
                 if *consumer == id && is_skip == (to > from) =>

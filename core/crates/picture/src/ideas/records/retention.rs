@@ -1,7 +1,7 @@
 //! The start of a log: its segment files, and the records that have been deleted.
 
 use super::{Context, announce, draw, logs, partition_of};
-use crate::event::{EventKind, LogEvent};
+use crate::event::{ConsumerEvent, EventKind, LogEvent};
 use crate::frame::picture::{Annotation, Host, Tone};
 use crate::frame::{Frame, ReaderMarkKind};
 use crate::ids::Offset;
@@ -22,7 +22,11 @@ pub(super) fn kept(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
     for log in logs(context.world, frame) {
         let commits = log.tape.marks.iter().filter(|mark| mark.kind == ReaderMarkKind::Committed);
         let Some(end) = commits.map(|mark| mark.offset).max().filter(|end| *end > log.tape.log_start) else { continue };
-        draw::span(frame, &log.tape.id, log.tape.log_start..end, "read and committed", Tone::Good);
+        let has_jumped_ahead = context.events().iter().any(|event| {
+            matches!(event.kind, EventKind::Consumer(_, ConsumerEvent::PositionSought { from, to }) if to > from)
+        });
+        let label = if has_jumped_ahead { "committed" } else { "read and committed" };
+        draw::span(frame, &log.tape.id, log.tape.log_start..end, label, Tone::Good);
         let headline = format!("{} still here", count(end.0 - log.tape.log_start.0, "record"));
         announce(frame, log.leader, headline, "", Tone::Good);
     }

@@ -95,6 +95,12 @@ pub(super) fn repeats(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
         let (old, new) = (first_batch.batch.producer_id, batch.batch.producer_id);
         let detail = if first.record == record.record {
             "the retry looked like a new write".into()
+        } else if old == new
+            && new != ProducerId::NONE
+            && first_batch.batch.producer_epoch == batch.batch.producer_epoch
+        {
+            // One producer has given them different sequence numbers, so they are two records that look alike.
+            continue;
         } else if old != new && ![old, new].contains(&ProducerId::NONE) {
             format!("sent as id {old}, then as id {new}")
         } else {
@@ -124,7 +130,7 @@ pub(super) fn epoch_check(context: &Context<'_>, _: &[&str], frame: &mut Frame) 
     if is_refused {
         let headline = match latest.filter(|latest| sent < *latest) {
             Some(latest) => format!("refused: {sent} is older than {latest}"),
-            None => "refused".to_owned(),
+            None => "refused".into(),
         };
         write.show(frame, write.verdict(headline, ErrorCode::InvalidProducerEpoch.name().into(), Tone::Danger));
     }

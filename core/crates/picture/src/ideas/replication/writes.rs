@@ -6,6 +6,7 @@ use crate::event::{EventKind, LogEvent, NetworkEvent, ProducerEvent};
 use crate::frame::picture::{Parcel, ParcelState, Tone, Verdict};
 use crate::frame::{Frame, Term};
 use crate::ids::{Endpoint, MessageId, PartitionId, RecordId, Tick};
+use crate::queries::Health;
 use crate::words::{duration, sentence_case};
 use crate::world::{Body, ErrorCode, Message, StoredBatch};
 
@@ -21,7 +22,10 @@ pub(super) struct Write<'a> {
     acks: Acks,
     sent: Tick,
     is_duplicate: bool,
-    has_given_up: bool,
+    /// Its producer has reported an error, and won't try again.
+    has_failed: bool,
+    /// The process that sent it is gone, so no reply reaches anyone.
+    has_ended: bool,
     /// The moment at which the leader sent its acknowledgement, which may never have arrived.
     replied_at: Option<usize>,
 }
@@ -60,7 +64,7 @@ impl<'a> Write<'a> {
         }
         let is_waiting = matches!(write.outcome, Outcome::Appended | Outcome::Replied)
             && write.acks != Acks::None
-            && !write.has_given_up;
+            && !write.is_abandoned();
         (is_waiting || write.changed_at >= context.step_start).then_some(write)
     }
 
@@ -76,9 +80,14 @@ impl<'a> Write<'a> {
             acks: *acks,
             sent,
             is_duplicate: false,
-            has_given_up: false,
+            has_failed: false,
+            has_ended: false,
             replied_at: None,
         })
+    }
+
+    fn is_abandoned(&self) -> bool {
+        self.has_failed || self.has_ended
     }
 
     /// Returns the new outcome, if the event changes it.
@@ -93,7 +102,7 @@ impl<'a> Write<'a> {
                 None
             }
             EventKind::Producer(producer, ProducerEvent::ProducerEnded { .. }) => {
-                self.has_given_up |= *producer == self.record.producer;
+                self.has_ended |= *producer == self.record.producer;
                 None
             }
             // A reply that comes after the producer's timeout tells it nothing.
@@ -103,11 +112,12 @@ impl<'a> Write<'a> {
                 Some(match self.answer_in(message)? {
                     Ok(()) => Outcome::Replied,
                     Err(error) if self.outcome == Outcome::InFlight => Outcome::Refused(error),
+                    Err(_) if self.has_ended => return None,
                     Err(error) => Outcome::Failed(error),
                 })
             }
             EventKind::Network(NetworkEvent::MessageDelivered { message })
-                if self.outcome == Outcome::Replied && !self.has_given_up =>
+                if self.outcome == Outcome::Replied && !self.is_abandoned() =>
             {
                 self.answer_in(message).map(|_| Outcome::Acknowledged)
             }
@@ -122,7 +132,7 @@ impl<'a> Write<'a> {
             EventKind::Producer(_, ProducerEvent::SendFailed { records, error, .. })
                 if records.contains(&self.record) =>
             {
-                self.has_given_up = true;
+                self.has_failed = true;
                 (!is_refused).then_some(Outcome::Failed(*error))
             }
             _ => None,
@@ -178,7 +188,7 @@ impl<'a> Write<'a> {
         let (headline, detail, tone) = match self.outcome {
             Outcome::InFlight => return None,
             Outcome::Appended if self.acks == Acks::None => ("sent, no reply wanted".into(), acks, Tone::Normal),
-            Outcome::Appended | Outcome::Replied if self.has_given_up => return None,
+            Outcome::Appended | Outcome::Replied if self.is_abandoned() => return None,
             Outcome::Appended => {
                 let waited = duration(context.world.tick.0 - self.sent.0);
                 ("not acknowledged yet".into(), format!("waiting for {waited}"), Tone::Warning)
@@ -196,7 +206,7 @@ impl<'a> Write<'a> {
             Outcome::Failed(error) if self.replied_at.is_some() && is_committed() => {
                 ("stored, but the reply was lost".into(), error.name().into(), Tone::Danger)
             }
-            Outcome::Refused(error) | Outcome::Failed(error) if self.has_given_up && is_committed() => {
+            Outcome::Refused(error) | Outcome::Failed(error) if self.has_failed && is_committed() => {
                 ("failed, but stored anyway".into(), error.name().into(), Tone::Danger)
             }
             Outcome::Refused(error) => {
@@ -245,7 +255,7 @@ pub(super) fn reply(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
 /// Removes the arrows of processes that have stopped since. Whatever the step is about, it shows a write that was
 /// refused, or whose reply was lost.
 pub(in crate::ideas) fn off_story(context: &Context<'_>, frame: &mut Frame) {
-    let is_up = |node| context.world.process(node) == crate::world::Process::Up;
+    let is_up = |node| Health::of(context.world, node) == Health::Up;
     frame.picture.verdicts.retain(|it| it.from.is_none_or(|from| is_up(from) && is_up(it.to)));
     let write = Write::latest(context, &|node| draw::is_drawn(frame, node));
     let Some(write) = write.filter(|write| is_up(write.request.from)) else { return };
@@ -276,8 +286,13 @@ pub(super) fn acks(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
         draw::clear_notes(frame, producer.id);
         draw::counter(frame, producer.id, "acks", Some(producer.settings.acks), tone);
         let text = match copies {
-            None if write.is_some_and(|write| write.outcome == Outcome::Replied) => "reply on its way".into(),
-            None => "no reply yet".into(),
+            None => match write {
+                Some(write) if write.has_failed => "got an error".into(),
+                Some(write) if write.has_ended => "got no reply".into(),
+                Some(Write { outcome: Outcome::Refused(_) | Outcome::Failed(_), .. }) => "not acknowledged".into(),
+                Some(Write { outcome: Outcome::Replied, .. }) => "reply on its way".into(),
+                _ => "no reply yet".into(),
+            },
             Some(0) => "wants no reply".into(),
             Some(1) => "waited for 1 copy".into(),
             Some(copies) => format!("waited for {copies} copies"),
