@@ -72,9 +72,7 @@ impl Writer<'_> {
                 )
             }
             Effect::Isr { broker, has_joined } => self.isr(broker, has_joined),
-            Effect::Event(ref event) if can_tell(event, self.terms) => {
-                self.choose(self.zombie_exit(event).unwrap_or_else(|| event_sentence(event, self.run, self.terms)), "")
-            }
+            Effect::Event(ref event) if can_tell(event, self.terms) => self.choose(self.event(event), ""),
             Effect::Event(_) => String::new(),
             Effect::Stored { .. }
             | Effect::StoredWithoutReply { .. }
@@ -139,6 +137,16 @@ impl Writer<'_> {
             return format!("Broker {old} has learned that it was replaced, and now follows broker {successor}.");
         }
         self.choose(format!("Controller {old} has stepped down: controller {successor} is now the active one."), "")
+    }
+
+    fn event(&self, event: &Event) -> String {
+        match event.kind {
+            // It may well be able to commit by now.
+            EventKind::Consumer(id, ConsumerEvent::CommitRefused { error }) => {
+                format!("A commit by consumer {id} failed ({}).", error.name())
+            }
+            _ => self.zombie_exit(event).unwrap_or_else(|| event_sentence(event, self.run, self.terms)),
+        }
     }
 
     /// A program's exit, if another producer has a newer epoch of its producer id.

@@ -12,7 +12,7 @@ use std::cell::Cell;
 
 use super::effects::{is_exception, partition_of};
 use super::{Change, Deadline, Effect, Outcome, Timer};
-use crate::event::{BrokerEvent, ConsumerEvent, ControllerEvent, Event, EventKind};
+use crate::event::{BrokerEvent, ControllerEvent, Event, EventKind};
 use crate::frame::{Term, Terms};
 use crate::ids::{ConsumerIndex, Endpoint, GroupId, PartitionId, ProducerIndex};
 use crate::narration::partitions::{partition_list, without_partition};
@@ -154,8 +154,7 @@ pub(crate) fn event_sentence(event: &Event, run: &Run, terms: Terms) -> String {
     let partition = partition_of(event);
     let is_about_partition = match event.kind {
         EventKind::Broker(BrokerEvent::DiskSlowed { .. })
-        | EventKind::Controller(ControllerEvent::MetadataAppended { .. })
-        | EventKind::Consumer(_, ConsumerEvent::CommitRefused { .. }) => false,
+        | EventKind::Controller(ControllerEvent::MetadataAppended { .. }) => false,
         _ => event.partition.is_some() && event.kind.is_of_partition() && !is_exception(event),
     };
     if is_about_partition && !partition.topic.is_internal() && run.end().partitions_of_users().len() > 1 {
