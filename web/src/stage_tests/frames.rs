@@ -71,7 +71,6 @@ fn watch(panel: &Panel, schedule: &Schedule, mut view: View, report: &mut dyn Fn
         }
         playing.places(&progress).for_each(|(key, at)| screen.steer(key, at));
         screen.advance(FRAME_MS as f64);
-        let (_, _, layout) = shown.as_ref().expect("it was just drawn");
         let travellers = playing.travellers(&progress, screen.scroll_px());
         travelled += usize::from(!travellers.is_empty());
         screen.covered(&travellers, &[]).into_iter().for_each(&mut *report);

@@ -170,3 +170,24 @@ fn a_dial_that_was_turned_during_an_outage_takes_effect_after_it() {
     let game = after("03", &[("Cut off broker 1", 8), ("partitions: 4", 1), ("Reconnect broker 1", 6)]);
     assert_eq!(game.read("partitions"), Some(4));
 }
+
+#[test]
+fn a_write_on_a_slow_but_working_link_gets_no_countdown() {
+    let mut game = game("04");
+    assert!(game.make("Crash packing"));
+    for _ in 0..60 {
+        game.advance(100);
+        let caption = game.frame().caption;
+        assert!(!caption.contains("times out"), "{caption}");
+    }
+}
+
+#[test]
+fn a_counter_that_is_cut_off_gets_no_clicks() {
+    let mut game = game("streams-and-tables");
+    assert!(game.make("Cut off biller") && game.make("click"));
+    for _ in 0..40 {
+        game.advance(100);
+    }
+    assert_eq!(figure(&game, 0), 0, "it has dropped a click");
+}

@@ -4,7 +4,7 @@ use crate::actions::idle_wait_ms;
 use crate::cleanup::ReplicaCleanup;
 use crate::cluster::{ClusterState, Entity, records_from};
 use crate::command::{Acks, Polls};
-use crate::ids::{BrokerId, ConsumerIndex, Endpoint, Offset, ProducerIndex, Tick};
+use crate::ids::{BrokerId, ConsumerIndex, Endpoint, MessageId, MessageKind, Offset, ProducerIndex, Tick};
 use crate::queries::has_traffic;
 use crate::rules::last_stable_offset::Unstable;
 use crate::rules::retention::{RETENTION_CHECK_INTERVAL_MS, segments_to_delete};
@@ -81,10 +81,29 @@ fn is_replicating(view: PartitionView<'_>, producer: ProducerIndex) -> bool {
     })
 }
 
+/// Whether a write or its reply is crossing a working link, however slow that is.
+fn is_on_its_way(view: PartitionView<'_>, producer: ProducerIndex) -> bool {
+    let (world, own) = (view.world, Endpoint::from(producer));
+    let Some(leader) = running_leader(view).filter(|id| fault_between(world, producer, *id).is_none()) else {
+        return false;
+    };
+    world.network.on_the_way.values().any(|travel| {
+        let MessageId { kind, from, to, .. } = travel.message.id;
+        let is_write = kind == MessageKind::Produce && (from, to) == (own, leader.into());
+        let is_reply = kind == MessageKind::ProduceResponse && (from, to) == (leader.into(), own);
+        // A write that has to wait for a stuck follower, or whose link is slower than its timeout, does time out.
+        let is_in_time = view
+            .producers()
+            .filter(|it| it.node.id == producer)
+            .all(|it| it.in_flight().all(|(asked, _)| travel.due < asked.give_up));
+        (is_reply || is_write && of_partition(view).iter().all(Wait::is_delay)) && is_in_time
+    })
+}
+
 fn writes(view: PartitionView<'_>) -> impl Iterator<Item = (Deadline, Tick)> {
     let late = view.producers().filter_map(move |producer| {
         let (id, settings) = (producer.node.id, producer.node.settings);
-        if settings.acks == Acks::All && is_replicating(view, id) {
+        if settings.acks == Acks::All && is_replicating(view, id) || is_on_its_way(view, id) {
             return None;
         }
         let since = producer

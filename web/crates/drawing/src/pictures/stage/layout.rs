@@ -45,6 +45,7 @@ use super::naming::Naming;
 use crate::paint::shape::{Bounds, TextStyle, rect};
 use crate::paint::text;
 use crate::paint::viewport::Viewport;
+pub(crate) use compact::NARROW_WORLD_PX;
 
 /// One tape's rows, as y on the stage.
 #[derive(Clone, Debug, PartialEq)]

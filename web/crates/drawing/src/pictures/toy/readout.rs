@@ -10,6 +10,7 @@ use crate::kit::{key_fill, machine};
 use crate::paint::path::Path;
 use crate::paint::shape::{Bounds, Line, Point, Shape, TextStyle, grow, label, point, rect};
 use crate::paint::text::{self, width_px};
+use crate::pictures::stage::layout::NARROW_WORLD_PX;
 
 const LINE: f64 = 18.0;
 const INSET: f64 = 8.0;
@@ -19,7 +20,6 @@ const AXIS: f64 = 32.0;
 const LANE_NAME: f64 = 68.0;
 /// From a narrow world's edge to the end of its producer's chip.
 const WRITER_PX: f64 = 121.0;
-const NARROW_PX: f64 = 220.0;
 const PLOT_PX_MIN: f64 = 28.0;
 
 fn tone(toy: &Toy, index: usize) -> &'static str {
@@ -91,10 +91,11 @@ pub(super) fn heading(
     }
     shapes.push(title(format!("{prefix}name"), &world.name, line, name_style));
     // A narrow world has room for short figures beside its producer, one above the other.
-    if line.width < NARROW_PX && figures.iter().all(|(_, width)| *width <= line.width - WRITER_PX) {
+    if line.width < NARROW_WORLD_PX && figures.iter().all(|(_, width)| *width <= line.width - WRITER_PX) {
         let widest = figures.iter().map(|(_, width)| *width).fold(0.0, f64::max);
         place(shapes, figures, rect(line.right() - widest, line.bottom() + 2.0, widest, height));
-        return (height, name <= line.width);
+        // The stage begins with a gap, which may lie under the name's descenders.
+        return (height - 3.0, name <= line.width);
     }
     let lines = match name + width + FIGURE_GAP <= line.width {
         true => place(shapes, figures, Bounds { x: line.right() - width, width, ..line }),

@@ -312,6 +312,11 @@ impl<'a> Member<'a> {
         [machine::icon_chip_width(&self.name), name - machine::CHIP_ICON, whole]
     }
 
+    /// With its icon and its name.
+    pub(super) fn plain_chip_width(&self) -> f64 {
+        machine::chip_width(&self.name, "")
+    }
+
     /// Its name in a compact band of this size, and how many of its notes are beside that.
     pub(super) fn chip_heading(&self, size @ (width, height): (f64, f64)) -> (Block, usize) {
         let note = self.notes.first().map_or("", |(note, _)| note);

@@ -24,6 +24,9 @@ const EQUIPPED_PX: f64 = 96.0;
 const FLOW_PX: f64 = 124.0;
 const SLOT_PX: f64 = button::WIDTH + INSET;
 
+/// Half of a phone.
+pub(crate) const NARROW_WORLD_PX: f64 = 220.0;
+
 impl Layout {
     /// The width of the brokers' bands, in rows.
     pub(super) fn row_band_px(&mut self, frame: &Frame) -> f64 {
@@ -86,7 +89,10 @@ impl Layout {
     /// The least that a machine without logs can do with, then what it takes to be named, and then to be as low as it
     /// can be.
     pub(super) fn compact_widths(&self, member: &Member<'_>) -> [f64; 3] {
-        let [icon, name, whole] = member.chip_widths().map(|width| width + self.slot_px(member));
+        // A toy's narrow world has its figures beside the chip, where a fault shows in its colour and its icon.
+        let is_narrow = self.flow.is_some() && self.width_px < NARROW_WORLD_PX;
+        let most = if is_narrow { member.plain_chip_width() } else { f64::INFINITY };
+        let [icon, name, whole] = member.chip_widths().map(|width| width.min(most) + self.slot_px(member));
         if member.density == Density::Chip {
             let is_lean = self.metrics.detail >= Some(Detail::SubjectOnly) && !member.has_fault();
             return [if member.is_folded || is_lean { icon } else { name }, name, whole];
