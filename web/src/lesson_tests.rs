@@ -1,5 +1,6 @@
 //! A lesson's logic that needs no browser. Tests in that crate would make Cargo compile it a second time.
 
+use web_lesson::opener::wires::goal;
 use web_lesson::practice::deployment::plan::{CONSUMERS, PARTITIONS, Plan};
 use web_lesson::steps::reading::Stretch;
 use web_playback::player::Moment;
@@ -29,4 +30,13 @@ fn the_largest_plan_is_played_but_not_watched() {
     let plan = Plan { consumers: CONSUMERS.most, partitions: PARTITIONS.most, ..Plan::default() };
     let outcomes = plan.deploy();
     assert!(outcomes.iter().all(|outcome| outcome.script.is_none() && outcome.rolled.rebalances > 0));
+}
+
+#[test]
+fn few_connections_only_count_with_all_programs_and_then_stay_ticked() {
+    assert!(!goal(None, 2, 1).has_result());
+    let tangled = goal(None, 18, 81);
+    assert!(tangled.has_result() && !tangled.is_won());
+    let won = goal(Some(tangled), 18, 18);
+    assert!(goal(Some(won), 2, 1).is_won());
 }

@@ -136,7 +136,7 @@ test("on a phone, each toy is one screen with its controls and its goal, and a d
     await layoutSettled(page);
     const hidden = await page.evaluate(() => {
       const parts = document.querySelectorAll(".toy :is(input, .button), .toy-demo, .toy-tasks, .toy-note, .continue");
-      return [...parts].filter((part) => !part.closest(".is-to-come")).filter((part) => {
+      return [...parts].filter((part) => part.checkVisibility({ visibilityProperty: true })).filter((part) => {
         const { x, y, width, height } = part.getBoundingClientRect();
         return !part.contains(document.elementFromPoint(x + width / 2, y + height / 2));
       }).map((part) => part.outerHTML);

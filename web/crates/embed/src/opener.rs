@@ -17,7 +17,7 @@ use web_platform::route::Route;
 pub(super) fn opener_view(session: Session, scene: SceneId, mut ready: Ready, text: Arc<SceneText>) -> AnyView {
     let is_figure = session.options.read_untracked().figure;
     // A figure's host says when it plays.
-    let opener = Opener::new(!is_figure);
+    let opener = Opener::new(is_figure);
     session.enter_opener(opener);
     ready.figure = is_figure.then(|| FigureInfo { marks: Vec::new(), link: Route::scene(scene).to_string() });
     session.announce(ready);

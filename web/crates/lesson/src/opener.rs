@@ -5,7 +5,7 @@ mod faults;
 mod goal;
 mod play;
 mod toy;
-mod wires;
+pub mod wires;
 
 use std::sync::Arc;
 
@@ -27,16 +27,16 @@ pub struct Opener {
     demonstrations: RwSignal<u32>,
     /// How often the goal's card has been used to start over.
     restarts: RwSignal<u32>,
-    /// Without one, nothing leads up to a control, so all are shown from the start.
-    has_card: RwSignal<bool>,
+    /// A figure waits to be played. It has no goal that could lead up to a control, so all are there from the start.
+    is_figure: bool,
 }
 
 impl Opener {
     #[must_use]
-    pub fn new(autoplay: bool) -> Opener {
-        let is_playing = RwSignal::new(autoplay && (IS_PRERENDER || wants_motion()));
+    pub fn new(is_figure: bool) -> Opener {
+        let is_playing = RwSignal::new(!is_figure && (IS_PRERENDER || wants_motion()));
         let (demonstrations, restarts) = (RwSignal::new(0), RwSignal::new(0));
-        Opener { goal: RwSignal::new(None), is_playing, demonstrations, restarts, has_card: RwSignal::new(false) }
+        Opener { goal: RwSignal::new(None), is_playing, demonstrations, restarts, is_figure }
     }
 
     pub fn stage(self, text: &OpenerText) -> AnyView {

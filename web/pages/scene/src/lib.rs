@@ -45,7 +45,7 @@ fn scene_page(scene: SceneId, route: Signal<Route>) -> AnyView {
 fn Lesson(scene: SceneId, text: Arc<SceneText>, route: Signal<Route>) -> impl IntoView {
     let lab = Lab::new(&text.script);
     let (title, lead) = (text.title.clone(), text.lead.clone());
-    let (opener, opener_text) = (Opener::new(true), StoredValue::new(text.opener.clone()));
+    let (opener, opener_text) = (Opener::new(false), StoredValue::new(text.opener.clone()));
     let terms = text.terms();
     let steps = Steps::new(lab, scene, text, route);
     steps.read_along();

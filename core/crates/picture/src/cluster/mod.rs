@@ -25,6 +25,7 @@ mod target;
 mod transfers;
 mod words;
 
+pub use crate::frame::RecordKind;
 pub use crate::frame::picture::{KeyColours, KeyHash};
 pub use crate::queries::records_from;
 pub use crate::queries::{Health, metadata, readable_replica};
@@ -39,7 +40,7 @@ pub use history::{History, SAMPLE_INTERVAL_MS, Sample, Series};
 pub use lesson::Lesson;
 pub use offsets::{PartitionLag, committed_lag, groups_with_offsets};
 pub use process_logs::{Level, LogLine, Logger, ProcessLogs};
-pub use records::{RecordKind, Slot, log_size_bytes};
+pub use records::{Slot, log_size_bytes};
 pub use target::Target;
 pub use transfers::{HOP_MS, Transfer};
 pub(crate) use words::full_name;

@@ -1,39 +1,10 @@
 //! What is at each offset of a replica's log.
 
-use super::{Cell, KeyHash};
+use super::{Cell, KeyHash, RecordKind};
 use crate::bytes::Record;
 use crate::ids::Offset;
-use crate::queries::{is_abort_marker, records_from};
+use crate::queries::records_from;
 use crate::world::{ReplicaLog, StoredBatch};
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub enum RecordKind {
-    Plain,
-    InOpenTransaction,
-    InCommittedTransaction,
-    Aborted,
-    CommitMarker,
-    AbortMarker,
-}
-
-impl RecordKind {
-    pub(crate) fn of(log: &ReplicaLog, stored: &StoredBatch) -> Self {
-        let (attributes, producer) = (stored.batch.attributes, stored.batch.producer_id);
-        if !attributes.is_transactional() {
-            return RecordKind::Plain;
-        }
-        let mut later = log.batches_from(stored.base_offset());
-        let marker = later.find(|it| it.batch.attributes.is_control() && it.batch.producer_id == producer);
-        match (marker.map(|marker| is_abort_marker(marker)), attributes.is_control()) {
-            (None, _) => RecordKind::InOpenTransaction,
-            (Some(false), false) => RecordKind::InCommittedTransaction,
-            (Some(true), false) => RecordKind::Aborted,
-            (Some(false), true) => RecordKind::CommitMarker,
-            (Some(true), true) => RecordKind::AbortMarker,
-        }
-    }
-}
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Slot {

@@ -35,6 +35,7 @@ pub use of_world::{Window, flying_by_partition, of_newest, of_partition, of_worl
 pub use space_time::{Ended, Line, Mark, Passed, SpaceTime, SpaceTimeWindow, chain};
 pub use standing::{Belief, Health, Membership, Standing};
 pub use terms::term_of_event;
+pub use transactions::RecordKind;
 pub use words::differences::{DifferenceRow, frame_difference};
 pub use words::space_time::{describe_space_time, line_words};
 pub use words::standing::{in_sync_floor, in_sync_set, standing_lines, wire_words};

@@ -1,9 +1,38 @@
 //! Transactions on a tape: markers, and what was aborted.
 
 use super::{Cell, CellKind};
-use crate::cluster::RecordKind;
+use crate::queries::is_abort_marker;
 use crate::transactions::TransactionMetadata;
 use crate::world::{ReplicaLog, StoredBatch};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+pub enum RecordKind {
+    Plain,
+    InOpenTransaction,
+    InCommittedTransaction,
+    Aborted,
+    CommitMarker,
+    AbortMarker,
+}
+
+impl RecordKind {
+    pub(crate) fn of(log: &ReplicaLog, stored: &StoredBatch) -> Self {
+        let (attributes, producer) = (stored.batch.attributes, stored.batch.producer_id);
+        if !attributes.is_transactional() {
+            return RecordKind::Plain;
+        }
+        let mut later = log.batches_from(stored.base_offset());
+        let marker = later.find(|it| it.batch.attributes.is_control() && it.batch.producer_id == producer);
+        match (marker.map(|marker| is_abort_marker(marker)), attributes.is_control()) {
+            (None, _) => RecordKind::InOpenTransaction,
+            (Some(false), false) => RecordKind::InCommittedTransaction,
+            (Some(true), false) => RecordKind::Aborted,
+            (Some(false), true) => RecordKind::CommitMarker,
+            (Some(true), true) => RecordKind::AbortMarker,
+        }
+    }
+}
 
 /// A batch's cells, with markers and aborted records told apart.
 pub(super) fn mark(log: &ReplicaLog, batch: &StoredBatch, cells: impl Iterator<Item = Cell>) -> Vec<Cell> {

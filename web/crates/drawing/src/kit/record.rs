@@ -196,7 +196,7 @@ impl<'a> Record<'a> {
         self.write(shape.path(outline.close(), self.hue.tombstone), room, face)
     }
 
-    /// A diamond with C or A, and its producer epoch under it. One that is too small for a letter is solid if it commits.
+    /// A diamond with C or A, and its producer epoch under it. A tiny one is solid if it commits.
     fn marker(self, shape: Shape, area: Bounds, aborts: bool) -> Shape {
         const EPOCH_PX: f64 = 13.0;
         let epoch = if let Face::Full { value, .. } = self.face { value.filter(|_| area.height >= 32.0) } else { None };

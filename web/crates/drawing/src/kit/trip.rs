@@ -1,5 +1,5 @@
-//! A message on its way. It is on its wire as far along as its time says, and a record goes on through a lane inside the
-//! broker to its slot.
+//! A message on its way. It is on its wire as far along as its time says, and a record goes on through a lane inside
+//! the broker to its slot.
 
 use std::ops::Range;
 

@@ -9,24 +9,20 @@ use web_platform::words::opener as words;
 
 pub(super) fn control(play: Play, index: usize, control: &Control) -> AnyView {
     let state = Memo::new(move |_| play.controls.read()[index].clone());
-    let is_hidden = Signal::derive(move || !state.read().is_shown && play.opener.has_card.get());
     match control.kind {
         ControlKind::Button => view! {
-            <button class="button" class:is-to-come=is_hidden type="button"
+            <button class="button" type="button"
                 aria-disabled=move || (!state.read().is_enabled).to_string()
                 on:click=move |_| play.act(|game| game.press(index))>{move || state.get().label}</button>
         }
         .into_any(),
-        ControlKind::Key => key_field(play, control, is_hidden),
-        _ if control.is_choice() => {
-            choice(play, index, control, Signal::derive(move || state.read().position), is_hidden)
-        }
+        ControlKind::Key => key_field(play, control),
+        _ if control.is_choice() => choice(play, index, control, Signal::derive(move || state.read().position)),
         kind => dial(Dial {
             label: control.label.clone(),
             site: control.on,
             values: control.values.clone(),
             position: Signal::derive(move || state.read().position),
-            is_hidden,
             acts_on_release: kind.acts_on_release(),
             turn: Callback::new(move |to| play.act(|game| game.turn(index, to))),
         }),
@@ -38,14 +34,12 @@ pub(super) struct Dial {
     pub(super) site: Site,
     pub(super) values: Vec<String>,
     pub(super) position: Signal<usize>,
-    /// It keeps its room.
-    pub(super) is_hidden: Signal<bool>,
     pub(super) acts_on_release: bool,
     /// It may refuse, and the dial then springs back.
     pub(super) turn: Callback<usize>,
 }
 
-pub(super) fn dial(Dial { label, site, values, position, is_hidden, acts_on_release, turn }: Dial) -> AnyView {
+pub(super) fn dial(Dial { label, site, values, position, acts_on_release, turn }: Dial) -> AnyView {
     let (last, values) = (values.len().saturating_sub(1), StoredValue::new(values));
     let held = RwSignal::new(None::<usize>);
     let shown = move || held.get().unwrap_or_else(|| position.get());
@@ -60,7 +54,7 @@ pub(super) fn dial(Dial { label, site, values, position, is_hidden, acts_on_rele
         event_target::<web_sys::HtmlInputElement>(event).set_value(&untrack(shown).to_string());
     };
     view! {
-        <label class=format!("toy-dial {}", tone(site)) class:is-to-come=is_hidden>
+        <label class=format!("toy-dial {}", tone(site))>
             <span>{label}</span>
             <b aria-hidden="true">{move || text()}</b>
             <input type="range" max=last.to_string() prop:value=move || shown().to_string()
@@ -80,7 +74,7 @@ fn tone(site: Site) -> &'static str {
     }
 }
 
-fn choice(play: Play, index: usize, control: &Control, position: Signal<usize>, is_hidden: Signal<bool>) -> AnyView {
+fn choice(play: Play, index: usize, control: &Control, position: Signal<usize>) -> AnyView {
     let is_ratchet = control.kind == ControlKind::Ratchet;
     let option = |(to, text): (usize, &String)| {
         view! {
@@ -93,7 +87,7 @@ fn choice(play: Play, index: usize, control: &Control, position: Signal<usize>, 
         }
     };
     view! {
-        <div class=format!("toy-choice {}", tone(control.on)) class:is-to-come=is_hidden
+        <div class=format!("toy-choice {}", tone(control.on))
             role="radiogroup" aria-label=control.label.clone()>
             <span aria-hidden="true">{control.label.clone()}</span>
             <div>{control.values.iter().enumerate().map(option).collect_view()}</div>
@@ -102,7 +96,7 @@ fn choice(play: Play, index: usize, control: &Control, position: Signal<usize>, 
     .into_any()
 }
 
-fn key_field(play: Play, control: &Control, is_hidden: Signal<bool>) -> AnyView {
+fn key_field(play: Play, control: &Control) -> AnyView {
     let field = NodeRef::<Input>::new();
     // A sandboxed frame may not submit forms, so the click acts. An empty field is left to the form's validation.
     let send = move |event: leptos::ev::MouseEvent| {
@@ -112,7 +106,7 @@ fn key_field(play: Play, control: &Control, is_hidden: Signal<bool>) -> AnyView 
         }
     };
     view! {
-        <form class="toy-key" class:is-to-come=is_hidden>
+        <form class="toy-key">
             <input type="text" required maxlength="40" autocomplete="off" autocapitalize="off" node_ref=field
                 aria-label=control.label.clone() placeholder=control.label.clone()/>
             <button class="button" type="submit" on:click=send>{words::SEND}</button>

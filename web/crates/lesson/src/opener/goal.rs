@@ -14,7 +14,6 @@ pub fn goal_card(opener: Opener, text: &OpenerText) -> AnyView {
         OpenerText::Wires => (wires::GOAL.to_owned(), GoalState::open(wires::TASKS)),
         OpenerText::Toy(toy) => (toy.goal.clone(), GoalState::open(toy.tasks.iter().map(|task| task.text.as_str()))),
     };
-    opener.has_card.set(true);
     let texts: Vec<_> = start.tasks.iter().map(|task| task.text.clone()).collect();
     let goal = Memo::new(move |_| opener.goal.get().unwrap_or_else(|| start.clone()));
     let note = Memo::new(move |_| goal.read().note.clone());

@@ -30,7 +30,7 @@ pub(super) struct Play {
 impl Play {
     pub(super) fn start(opener: Opener, toy: &Arc<Toy>, is_on_screen: RwSignal<bool>) -> Play {
         let game = Game::new(Arc::clone(toy));
-        let (frame, controls) = (RwSignal::new(Arc::new(game.frame())), RwSignal::new(game.controls()));
+        let (frame, controls) = (RwSignal::new(Arc::new(frame_of(&game, opener))), RwSignal::new(game.controls()));
         opener.goal.set(Some(game.goal()));
         let play =
             Play { opener, clock_ms: RwSignal::new(game.clock_ms()), game: StoredValue::new(game), frame, controls };
@@ -70,10 +70,18 @@ impl Play {
     }
 
     fn redraw(self) {
-        let (frame, controls, goal) = self.read(|game| (game.frame(), game.controls(), game.goal()));
+        let (frame, controls, goal) = self.read(|game| (frame_of(game, self.opener), game.controls(), game.goal()));
         self.frame.set(Arc::new(frame));
         set_if_changed(self.clock_ms, self.read(Game::clock_ms));
         set_if_changed(self.controls, controls);
         set_if_changed(self.opener.goal, Some(goal));
     }
+}
+
+fn frame_of(game: &Game, opener: Opener) -> ToyFrame {
+    let mut frame = game.frame();
+    if opener.is_figure {
+        frame.hidden_controls.clear();
+    }
+    frame
 }

@@ -11,8 +11,8 @@ use super::play::Play;
 use super::{Opener, controls};
 use web_drawing::caption::publish_caption;
 use web_drawing::paint::shape::Bounds;
-use web_drawing::pictures::close_up::{Fit, toy_stage};
-use web_drawing::pictures::toy::{Slot, Stage, has_two_lines, toy_view};
+use web_drawing::pictures::close_up::toy_stage;
+use web_drawing::pictures::toy::{DrawCloseUp, Slot, has_two_lines, toy_view};
 use web_drawing::sentence::with_identifiers;
 use web_platform::animation::use_is_on_screen;
 use web_platform::late::{chunk, prerendered};
@@ -34,7 +34,7 @@ pub(super) fn stage(opener: Opener, toy: &Arc<Toy>) -> AnyView {
     }
     let picture = match toy.picture.close_up {
         Some(_) => prerendered(move || with_close_up(play, slots)),
-        None => picture(play, slots, Box::new(|_, _| None)),
+        None => picture(play, slots, Box::new(|_, _, _| None)),
     };
     let caption = Memo::new(move |_| play.frame.read().caption.clone());
     publish_caption(move || caption.get());
@@ -76,11 +76,11 @@ fn gist(caption: &str) -> usize {
 
 chunk! { close_up:
 fn with_close_up(play: Play, slots: Slots) -> AnyView {
-    picture(play, slots, Box::new(move |area, fit| play.read(|game| toy_stage(game, area, fit))))
+    picture(play, slots, Box::new(move |area, hidden, fit| play.read(|game| toy_stage(game, area, hidden, fit))))
 }
 }
 
-fn picture(play: Play, slots: Slots, close_up: Box<dyn Fn(Bounds, Option<Fit>) -> Option<Stage>>) -> AnyView {
+fn picture(play: Play, slots: Slots, close_up: Box<DrawCloseUp<'static>>) -> AnyView {
     let toy = play.read(|game| Arc::clone(game.toy()));
     toy_view(words::PICTURE, toy, play.frame.into(), play.clock_ms.into(), slots, close_up)
 }

@@ -60,7 +60,8 @@ pub(super) fn stage(opener: Opener) -> AnyView {
 }
 
 /// What was ticked `before` stays so.
-fn goal(before: Option<GoalState>, programs: usize, connections: usize) -> GoalState {
+#[must_use]
+pub fn goal(before: Option<GoalState>, programs: usize, connections: usize) -> GoalState {
     let mut goal = before.unwrap_or_else(|| GoalState::open(words::TASKS));
     let has_all = programs == 2 * MOST;
     for (task, is_met) in goal.tasks.iter_mut().zip([has_all, has_all && connections < CONNECTIONS_MAX]) {
@@ -78,22 +79,7 @@ fn count(label: &str, site: Site, count: RwSignal<usize>) -> AnyView {
         site,
         values: (1..=MOST).map(|it| it.to_string()).collect(),
         position: Signal::derive(move || count.get() - 1),
-        is_hidden: Signal::stored(false),
         acts_on_release: false,
         turn: Callback::new(move |to: usize| count.set(to + 1)),
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn few_connections_only_count_with_all_programs_and_then_stay_ticked() {
-        assert!(!goal(None, 2, 1).has_result());
-        let tangled = goal(None, 18, 81);
-        assert!(tangled.has_result() && !tangled.is_won());
-        let won = goal(Some(tangled), 18, 18);
-        assert!(goal(Some(won), 2, 1).is_won());
-    }
 }

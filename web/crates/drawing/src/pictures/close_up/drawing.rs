@@ -57,6 +57,7 @@ pub(super) struct Drawing {
     pub has_slots: bool,
     /// In a toy, traffic flows along the `ways`, and controls sit on the machines.
     pub toy: Option<Arc<Toy>>,
+    pub hidden_controls: Vec<usize>,
     pub ways: Vec<Way>,
     /// A control has no room.
     pub is_cramped: bool,

@@ -84,6 +84,7 @@ struct Boxed<'a> {
     size: Point,
     is_lesson: bool,
     toy: Option<&'a Arc<Toy>>,
+    hidden_controls: &'a [usize],
 }
 
 impl Boxed<'_> {
@@ -94,11 +95,18 @@ impl Boxed<'_> {
     fn draw(self, Fit { tightness, scale, spare }: Fit) -> Drawing {
         let room = self.room(scale);
         let blank = Drawing::blank(self.close_up, point(room.x.min(WIDTH_MAX), room.y), tightness, self.is_lesson);
-        Drawing { scale, ..draw(self.close_up, Drawing { toy: self.toy.cloned(), ..blank }, spare) }
+        Drawing {
+            scale,
+            ..draw(
+                self.close_up,
+                Drawing { toy: self.toy.cloned(), hidden_controls: self.hidden_controls.to_vec(), ..blank },
+                spare,
+            )
+        }
     }
 
-    /// The richest layout that fits the box, starting at `richest`. If none fits, the tightest scrolls. A full layout is
-    /// enlarged as far as it fits, and none is ever scaled down.
+    /// The richest layout that fits the box, starting at `richest`. If none fits, the tightest scrolls. A full layout
+    /// is enlarged as far as it fits, and none is ever scaled down.
     fn fit(self, richest: Tightness) -> Fit {
         let Point { x: width_px, y: height_px } = self.size;
         let natural_at = |tightness, scale| self.draw(Fit { tightness, scale, spare: 0.0 }).height;
@@ -126,7 +134,7 @@ impl Boxed<'_> {
 /// The picture in the middle of its box.
 fn fit(close_up: &CloseUp, (width_px, height_px): (f64, Option<f64>), is_lesson: bool, richest: Tightness) -> Drawing {
     let size = point(width_px.max(WIDTH_MIN), height_px.unwrap_or(f64::INFINITY));
-    let boxed = Boxed { close_up, size, is_lesson, toy: None };
+    let boxed = Boxed { close_up, size, is_lesson, toy: None, hidden_controls: &[] };
     if height_px.is_none() {
         return boxed.draw(Fit { tightness: Tightness::Full, scale: 1.0, spare: 0.0 }).centred(point(size.x, 0.0));
     }

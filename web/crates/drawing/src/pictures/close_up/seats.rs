@@ -10,11 +10,13 @@ use crate::pictures::toy::controls;
 pub(super) const SEAT_GAP: f64 = 6.0;
 
 impl Drawing {
-    /// The controls of a site that have no place yet, in rows from the top of an area. Without a site, it is all of them.
+    /// The controls of a site that have no place yet, in rows from the top of an area. `None` means every site.
     fn seats(&self, site: Option<Site>, area: Bounds) -> Vec<(usize, Bounds)> {
         let Some(toy) = &self.toy else { return Vec::new() };
         let is_wanted = |(index, control): &(usize, &Control)| {
-            site.is_none_or(|site| control.on == site) && self.shapes.iter().all(|it| it.role != Role::Control(*index))
+            !self.hidden_controls.contains(index)
+                && site.is_none_or(|site| control.on == site)
+                && self.shapes.iter().all(|it| it.role != Role::Control(*index))
         };
         controls::rows(&Vec::from_iter(toy.controls.iter().enumerate().filter(is_wanted)), area)
     }
@@ -47,11 +49,6 @@ impl Drawing {
     pub(super) fn add_seats_beside(&mut self, site: Site, host: Bounds, right: f64) {
         let (x, y) = (host.right() + SEAT_GAP, host.center().y - f64::from(controls::LINE) / 2.0);
         self.add_seats(site, rect(x, y, right - x, 0.0), host);
-    }
-
-    /// For a shape that only holds a site's controls.
-    pub(super) fn seat_key(&self, site: Site) -> Option<String> {
-        self.toy.as_ref()?.controls.iter().position(|control| control.on == site).map(controls::tether_key)
     }
 
     /// Controls whose site isn't in this picture go under it.

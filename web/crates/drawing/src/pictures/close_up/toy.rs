@@ -17,10 +17,10 @@ const EDGE: f64 = 5.0;
 
 /// It keeps the `earlier` fit for as long as that has room. `None` if the toy has no close-up.
 #[must_use]
-pub fn toy_stage(game: &Game, area: Bounds, earlier: Option<Fit>) -> Option<Stage> {
+pub fn toy_stage(game: &Game, area: Bounds, hidden_controls: &[usize], earlier: Option<Fit>) -> Option<Stage> {
     let close_up = game.close_up(View::close_up_named(game.toy().picture.close_up.as_deref()?)?);
     let size = point(area.width - 2.0 * EDGE, area.height);
-    let boxed = Boxed { close_up: &close_up, size, is_lesson: false, toy: Some(game.toy()) };
+    let boxed = Boxed { close_up: &close_up, size, is_lesson: false, toy: Some(game.toy()), hidden_controls };
     let mut fit = earlier.unwrap_or_else(|| boxed.fit(Tightness::Full));
     let mut drawing = boxed.draw(fit);
     if drawing.height * fit.scale > area.height + 0.5 {

@@ -48,7 +48,12 @@ impl Areas {
         let is_beside = frame.worlds[0].stage.as_ref().is_some_and(|stage| stage.tapes.len() > 1)
             || whole.width > 1.7 * whole.height;
         let inner = |part: Bounds| grow(part, if whole.width < 600.0 { -GAP / 2.0 } else { -GAP });
-        let shared = Vec::from_iter(toy.controls.iter().enumerate().filter(|(_, it)| it.world.is_none() && !is_beside));
+        let shared = Vec::from_iter(
+            toy.controls
+                .iter()
+                .enumerate()
+                .filter(|(index, it)| it.world.is_none() && !is_beside && !frame.hidden_controls.contains(index)),
+        );
         let row_px = controls::rows(&shared, Bounds { y: 0.0, ..inner(whole) })
             .iter()
             .map(|it| it.1.bottom())

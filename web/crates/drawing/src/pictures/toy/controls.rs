@@ -86,11 +86,6 @@ pub(crate) fn is_cramped(control: &Control, seat: Bounds) -> bool {
     sizes(control).iter().all(|size| f64::from(size.width) > seat.width + GAP)
 }
 
-/// The key of what ties a control to its machine. That is left out until the control appears.
-pub(crate) fn tether_key(index: usize) -> String {
-    format!("control-line/{index}")
-}
-
 /// A line from a machine to the middle of a row of controls, and along the row to one of them.
 pub(crate) fn tether((index, seat): (usize, Bounds), site: Site, host: Bounds, row: Bounds) -> Shape {
     const INSET: f64 = 16.0;
@@ -99,7 +94,7 @@ pub(crate) fn tether((index, seat): (usize, Bounds), site: Site, host: Bounds, r
         Site::Readers => "cv-consumer",
         Site::Logs | Site::Leader | Site::Follower | Site::Broker(_) => "cv-leading",
     };
-    let (shape, y) = (Shape::new(tether_key(index), Point::default(), class), row.center().y);
+    let (shape, y) = (Shape::new(format!("control-line/{index}"), Point::default(), class), row.center().y);
     if (host.y..host.bottom()).contains(&y) {
         return shape.path(Path::at(host.center().x, y).horizontal_to(seat.center().x), "wire-line");
     }

@@ -32,7 +32,7 @@ struct Reel {
     delivered: BTreeSet<(RecordId, Endpoint)>,
     /// The replies that have been seen to reach the writer, and haven't yet settled anything.
     replies: BTreeSet<u32>,
-    /// Where each partition of a close-up ended at first, and the records that have been seen to reach its brokers since.
+    /// Where each partition of a close-up ended at first, and the records seen to reach its brokers since.
     first_ends: BTreeMap<PartitionId, i64>,
     landed: BTreeSet<(PartitionId, MessageId, RecordId)>,
 }
@@ -40,7 +40,7 @@ struct Reel {
 /// A game's picture as it is now.
 #[must_use]
 pub fn picture_of(game: &Game, size: (f64, f64)) -> ToyPicture {
-    ToyPicture::new(game.toy(), &game.frame(), size, &|area, fit| toy_stage(game, area, fit))
+    ToyPicture::new(game.toy(), &game.frame(), size, &|area, hidden, fit| toy_stage(game, area, hidden, fit))
 }
 
 /// Each text that is in view, and its place in the toy's box.
@@ -83,7 +83,8 @@ impl Film {
             *self = Film::new(game, self.picture.size);
             return Vec::new();
         }
-        let has_changed = self.picture.update(game.toy(), &self.frame, &|area, fit| toy_stage(game, area, fit));
+        let has_changed =
+            self.picture.update(game.toy(), &self.frame, &|area, hidden, fit| toy_stage(game, area, hidden, fit));
         let mut problems = Vec::from_iter((self.picture.scale < 1.0).then(|| "it is scaled down".to_owned()));
         for (index, (reel, stage)) in self.reels.iter_mut().zip(&self.picture.stages).enumerate() {
             if has_changed {

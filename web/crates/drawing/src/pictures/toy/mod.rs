@@ -1,6 +1,7 @@
 //! A scene's toy: a stage for each of its worlds, a place for each of its controls, and its readout, all in one box.
 //!
-//! The stages are those of the scene's steps, or their close-ups. The controls are HTML, so the picture only leaves a [`Slot`] for each.
+//! The stages are those of the scene's steps, or their close-ups. The controls are HTML, so the picture only leaves a
+//! [`Slot`] for each that has appeared.
 
 mod areas;
 pub(crate) mod controls;
@@ -40,8 +41,9 @@ pub enum Slot {
     Wire(Link),
 }
 
-/// Draws a toy's close-up in an area, after an earlier one. It is handed in, so that other toys needn't load its code.
-pub type DrawCloseUp<'a> = &'a dyn Fn(Bounds, Option<close_up::Fit>) -> Option<Stage>;
+/// Draws a toy's close-up in an area, without some of its controls, after an earlier one. It is handed in, so that
+/// other toys needn't load its code.
+pub type DrawCloseUp<'a> = dyn Fn(Bounds, &[usize], Option<close_up::Fit>) -> Option<Stage> + 'a;
 
 /// One way to fill the box.
 #[derive(Clone, Copy, Debug)]
@@ -87,12 +89,11 @@ pub struct ToyPicture {
     fit: Option<Fit>,
     /// What the stages show.
     frames: Vec<Frame>,
-    hidden_controls: Vec<usize>,
 }
 
 impl ToyPicture {
     #[must_use]
-    pub fn new(toy: &Toy, frame: &ToyFrame, size: (f64, f64), close_up: DrawCloseUp<'_>) -> ToyPicture {
+    pub fn new(toy: &Toy, frame: &ToyFrame, size: (f64, f64), close_up: &DrawCloseUp<'_>) -> ToyPicture {
         let mut picture = ToyPicture {
             size,
             scale: 1.0,
@@ -102,14 +103,13 @@ impl ToyPicture {
             plans: Plan::all(frame, size),
             fit: None,
             frames: Vec::new(),
-            hidden_controls: Vec::new(),
         };
         picture.update(toy, frame, close_up);
         picture
     }
 
     /// For a later frame of the same run. Returns whether the stages have changed.
-    pub fn update(&mut self, toy: &Toy, frame: &ToyFrame, close_up: DrawCloseUp<'_>) -> bool {
+    pub fn update(&mut self, toy: &Toy, frame: &ToyFrame, close_up: &DrawCloseUp<'_>) -> bool {
         loop {
             match self.follow(toy, frame, close_up) {
                 Some(has_changed) => return has_changed,
@@ -122,14 +122,18 @@ impl ToyPicture {
     }
 
     /// `None` if the plan has no room for this frame, and isn't the last.
-    fn follow(&mut self, toy: &Toy, frame: &ToyFrame, close_up: DrawCloseUp<'_>) -> Option<bool> {
+    fn follow(&mut self, toy: &Toy, frame: &ToyFrame, close_up: &DrawCloseUp<'_>) -> Option<bool> {
         let (plan, is_last) = (self.plans[0], self.plans.len() == 1);
         let whole = rect(0.0, 0.0, self.size.0 / plan.scale, self.size.1 / plan.scale);
         let areas = Areas::of(toy, frame, whole, plan.has_chart);
         if areas.is_cramped && !is_last {
             return None;
         }
-        let has_changed = match close_up(areas.stages[0], self.stages.first().and_then(|stage| stage.close_up)) {
+        let has_changed = match close_up(
+            areas.stages[0],
+            &frame.hidden_controls,
+            self.stages.first().and_then(|stage| stage.close_up),
+        ) {
             Some(stage) if !is_last && !stage.fits() => return None,
             Some(stage) => {
                 self.stages = vec![stage];
@@ -145,12 +149,6 @@ impl ToyPicture {
         for (index, seat) in areas.controls {
             self.hang(toy, (index, seat), row);
         }
-        for key in frame.hidden_controls.iter().copied().map(controls::tether_key) {
-            for shapes in self.stages.iter_mut().map(|stage| &mut stage.shapes).chain([&mut self.readout]) {
-                shapes.retain(|shape| shape.key != key.as_str());
-            }
-        }
-        self.hidden_controls.clone_from(&frame.hidden_controls);
         Some(has_changed)
     }
 
@@ -173,16 +171,17 @@ impl ToyPicture {
         let (plan, is_last) = (self.plans[0], self.plans.len() == 1);
         let stages = frame.worlds.iter().filter_map(|world| world.stage.clone());
         let mut frames = Vec::from_iter(stages.map(|stage| Frame { tick: Tick::ZERO, ..stage }));
+        let hidden = &frame.hidden_controls;
         for (world, frame) in frames.iter_mut().enumerate() {
             let is_own = |index, control: &Control| {
-                control.world.is_none_or(|own| own == world)
+                !hidden.contains(&index)
+                    && control.world.is_none_or(|own| own == world)
                     && areas.controls.iter().all(|(shared, _)| *shared != index)
             };
             stage::seat_controls(toy, &is_own, frame, plan.has_flanks);
         }
         let areas = &areas.stages[..];
-        let has_same_controls = frame.hidden_controls == self.hidden_controls;
-        if frames == self.frames && has_same_controls && self.stages.iter().map(|it| &it.area).eq(areas) {
+        if frames == self.frames && self.stages.iter().map(|it| &it.area).eq(areas) {
             return Some(false);
         }
         let layouts = self.lay_out(toy, &frames, areas, plan);

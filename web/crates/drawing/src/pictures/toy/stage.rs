@@ -133,7 +133,7 @@ impl Stage {
             let points = own.flat_map(|(_, route)| (0..=40_u8).map(move |step| route.at(f64::from(step) / 40.0)));
             let to = points.min_by(|a, b| (a.y - from.y).abs().total_cmp(&(b.y - from.y).abs()));
             let line = Path::at(from.x, from.y).horizontal_to(to.map_or(broker.bounds.x, |to| to.x));
-            let shape = Shape::new(controls::tether_key(index), Point::default(), "high-watermark");
+            let shape = Shape::new(format!("control-line/{index}"), Point::default(), "high-watermark");
             self.shapes.insert(0, shape.behind().path(line, "tone-line"));
             self.slots.push((Slot::Control(index), place));
         }

@@ -9,13 +9,12 @@ use web_platform::build::IS_PRERENDER;
 use web_platform::dom::set_style_px;
 use web_platform::signals::set_if_changed;
 
-use super::{Slot, Stage, ToyPicture};
+use super::{DrawCloseUp, Slot, Stage, ToyPicture};
 use crate::host::{Host, Picture, STILL_WIDTHS, Transition};
 use crate::paint::element::number;
 use crate::paint::shape::{Bounds, rect};
 use crate::paint::svg_text;
 use crate::paint::viewport::Viewport;
-use crate::pictures::close_up::Fit;
 
 /// A lower box is one that hasn't been laid out yet.
 const HEIGHT_MIN: f64 = 64.0;
@@ -29,7 +28,7 @@ pub fn toy_view(
     frame: Signal<Arc<ToyFrame>>,
     clock_ms: Signal<f64>,
     slots: RwSignal<Vec<(Slot, Bounds)>>,
-    close_up: Box<dyn Fn(Bounds, Option<Fit>) -> Option<Stage>>,
+    close_up: Box<DrawCloseUp<'static>>,
 ) -> AnyView {
     let count = if IS_PRERENDER { 0 } else { frame.read_untracked().worlds.len() };
     // The first host takes over the machines of the picture before it.

@@ -45,9 +45,9 @@ pub(super) fn draw(fences: &Fences, mut drawing: Drawing) -> Drawing {
 /// A toy's controls are in the programs' foot, and under the end of their wire.
 fn add_seats(drawing: &mut Drawing, layout: &Layout) {
     let (foot, entrance) = (layout.seats, layout.entrance(false));
-    if let Some(key) = drawing.seat_key(Site::Readers) {
+    if foot.height > 0.0 {
         let tray = rect(0.0, -machine::RADIUS, foot.width, foot.height + machine::RADIUS);
-        let shape = Shape::new(key, point(foot.x, foot.y), "cv-producer");
+        let shape = Shape::new("foot".into(), point(foot.x, foot.y), "cv-producer");
         drawing.add(shape.rect(tray, machine::RADIUS, "machine-band"));
         drawing.add_seats(Site::Readers, foot.moved(point(0.0, SEAT_GAP / 2.0)), foot);
     }
