@@ -36,6 +36,8 @@ const PERIOD_MS_MIN: i64 = 15_000;
 const GAP_WIDTH_MIN: f64 = 5.0;
 /// The height of the figures with their names under them.
 const FIGURES: f64 = 40.0;
+/// In their place, a toy only has room for the descenders of the chart's labels.
+const NO_FIGURES: f64 = 4.0;
 const SECOND_ROUND: &str = "for round 2";
 
 struct Layout {
@@ -79,7 +81,12 @@ impl Layout {
             member_pitch,
             vacancy: member.moved(point(0.0, group.members.len() as f64 * member_pitch)),
             chart: Some(chart),
-            figures: rect(MARGIN, chart.bottom() + 18.0, inner, if drawing.is_flowing() { 0.0 } else { FIGURES }),
+            figures: rect(
+                MARGIN,
+                chart.bottom() + 18.0,
+                inner,
+                if drawing.is_flowing() { NO_FIGURES } else { FIGURES },
+            ),
             is_tight: false,
         }
     }
@@ -95,7 +102,7 @@ impl Layout {
         let seats = drawing.seat_height(Site::Readers, inner);
         let spare = drawing.room - (43.0 + topic_min + seats + rows * 13.0 + around_chart + 18.0);
         let figures = match () {
-            () if drawing.is_flowing() => 0.0,
+            () if drawing.is_flowing() => NO_FIGURES,
             () if spare >= 50.0 => FIGURES,
             () => 18.0,
         };

@@ -17,6 +17,7 @@ pub use view::{still, toy_view};
 
 use kafka_lab_model::ids::{Endpoint, Tick};
 use kafka_lab_picture::frame::Frame;
+use kafka_lab_picture::frame::picture::Host;
 use kafka_lab_play::toy::{Control, Detail, Site, Toy, ToyFrame};
 use kafka_lab_sim::command::Link;
 
@@ -178,6 +179,10 @@ impl ToyPicture {
                     && control.world.is_none_or(|own| own == world)
                     && areas.controls.iter().all(|(shared, _)| *shared != index)
             };
+            // A narrow world has its figures where the producer's tray would be.
+            if areas.stages[world].width < layout::NARROW_WORLD_PX {
+                frame.picture.instruments.retain(|(host, _)| !matches!(host, Host::Node(Endpoint::Producer(_))));
+            }
             stage::seat_controls(toy, &is_own, frame, plan.has_flanks);
         }
         let areas = &areas.stages[..];

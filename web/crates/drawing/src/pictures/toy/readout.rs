@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use kafka_lab_play::toy::{Bar, Chart, ChartKind, Lane, MoveMark, Toy, WorldFrame};
 
-use super::{columns, stack, take_top};
+use super::{GAP, columns, stack, take_top};
 use crate::kit::record::{Face, Record};
 use crate::kit::{key_fill, machine};
 use crate::paint::path::Path;
@@ -91,7 +91,7 @@ pub(super) fn heading(
     }
     shapes.push(title(format!("{prefix}name"), &world.name, line, name_style));
     // A narrow world has room for short figures beside its producer, one above the other.
-    if line.width < NARROW_WORLD_PX && figures.iter().all(|(_, width)| *width <= line.width - WRITER_PX) {
+    if line.width + GAP < NARROW_WORLD_PX && figures.iter().all(|(_, width)| *width <= line.width - WRITER_PX) {
         let widest = figures.iter().map(|(_, width)| *width).fold(0.0, f64::max);
         place(shapes, figures, rect(line.right() - widest, line.bottom() + 2.0, widest, height));
         // The stage begins with a gap, which may lie under the name's descenders.

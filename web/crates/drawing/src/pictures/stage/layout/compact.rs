@@ -93,7 +93,7 @@ impl Layout {
         let is_narrow = self.flow.is_some() && self.width_px < NARROW_WORLD_PX;
         let most = if is_narrow { member.plain_chip_width() } else { f64::INFINITY };
         let [icon, name, whole] = member.chip_widths().map(|width| width.min(most) + self.slot_px(member));
-        if member.density == Density::Chip {
+        if member.density == Density::Chip || is_narrow && member.instruments.is_empty() {
             let is_lean = self.metrics.detail >= Some(Detail::SubjectOnly) && !member.has_fault();
             return [if member.is_folded || is_lean { icon } else { name }, name, whole];
         }
