@@ -90,7 +90,7 @@ fn lacks_deleted_copy(sight: &Sight, follower: BrokerView<'_>) -> bool {
     let Some(removed) = removed.filter(|offsets| !offsets.is_empty()) else { return false };
     let batches = events.filter_map(|event| match event {
         EventKind::Log(LogEvent::BatchCopied { broker, batch } | LogEvent::BatchAppended { broker, batch }) => {
-            Some(batch).filter(|_| *broker == follower.id)
+            (*broker == follower.id).then_some(batch)
         }
         _ => None,
     });
