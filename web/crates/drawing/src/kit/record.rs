@@ -129,7 +129,6 @@ impl<'a> Record<'a> {
     }
 
     /// Adds it to a shape.
-    #[must_use]
     pub fn draw(self, shape: Shape, area: Bounds) -> Shape {
         let face = self.face_in(area);
         let radius = RADIUS.min(area.width.min(area.height) / 4.0);
