@@ -196,6 +196,8 @@ test("a toy is a figure with its dials, which pauses off screen", async (t) => {
   const frame = await labFrame(page);
   await frame.getByRole("slider", { name: "broker 3's delay" }).press("End");
   await page.locator("kafka-lab .caption", { hasText: "Broker 3 is slow but in sync" }).waitFor();
+  await frame.getByRole("button", { name: "Crash broker 3" }).click();
+  await frame.getByRole("button", { name: "Start broker 3" }).waitFor();
   assert.equal(await page.getByRole("slider").count(), 0, "it has no timeline");
   await page.evaluate(() => scrollTo(0, 700));
   await stateIs(page, { playing: false });

@@ -211,7 +211,8 @@ export class Figure {
     if (!iframe) return;
     setAttributes(iframe, { title: name });
     // A mistake's text can be selected. Otherwise the wheel, a swipe and Tab all pass over a picture without buttons.
-    iframe.inert = !isLive || !(this.#hasFailed || isOn(this.#element, "experiments"));
+    const hasControls = isOn(this.#element, "experiments") || this.#element.getAttribute("beat") === "opener";
+    iframe.inert = !isLive || !(this.#hasFailed || hasControls);
   }
 
   /** The author's caption for the latest mark that has one, or else for the whole figure, or else the lab's. */
