@@ -21,7 +21,7 @@ const TAUGHT: [(Part, &str, &[&str]); 10] = [
     (
         Part::PartitionForKey,
         "(hash & 0x7fffffff) % partitions",
-        &["clears the sign bit", "The remainder is the partition number"],
+        &["clears its sign bit", "The remainder is the partition number"],
     ),
     (
         Part::HighWatermark,
