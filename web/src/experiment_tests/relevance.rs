@@ -1,10 +1,13 @@
-//! A caption leads with what came of the learner's action.
+//! A caption leads with what came of the learner's action, and only names what the picture shows.
 
+use kafka_lab_picture::fold::FoldedRun;
 use kafka_lab_sim::command::Command;
+use web_platform::content::View;
 
+use super::looks::{Drawn, SIZES};
 use super::trial::Trial;
 
-pub(super) fn disagreements(trial: &Trial) -> Vec<String> {
+pub(super) fn disagreements(trial: &Trial, folded: &mut FoldedRun) -> Vec<String> {
     let (caption, world) = (trial.report.caption.to_lowercase(), trial.next.run.end());
     let names = |text: &str, name: &str| text.split([' ', ',', '.', ':', '\'']).any(|word| word == name);
     let mut problems = Vec::new();
@@ -18,6 +21,21 @@ pub(super) fn disagreements(trial: &Trial) -> Vec<String> {
     };
     if client.is_some_and(|client| !names(caption.split(". ").next().unwrap(), &client)) {
         problems.push("relevance: it doesn't open with the client that acted".to_owned());
+    }
+    // These draw only some of their consumers, by rules that `PictureText::hidden` doesn't know.
+    let picture = &trial.next.picture;
+    if matches!(picture.view, View::Counts | View::Fences) || picture.ideas.iter().any(|idea| idea == "pins-only") {
+        return problems;
+    }
+    let drawn = Drawn::at(&trial.next, folded, SIZES[0]);
+    let texts = drawn.0.iter().flat_map(|shape| shape.text_bounds()).map(|(text, _)| text.to_lowercase());
+    let shown = texts.collect::<Vec<_>>().join(" ");
+    for name in world.consumers.keys().map(|id| world.names().resolve(id)) {
+        // A test can act on a consumer that a learner can't see.
+        let is_expected = names(&caption, &name) && !names(&trial.action.owner, &name);
+        if is_expected && !shown.contains(&picture.cast.for_run(&trial.next.run).name(&name).to_lowercase()) {
+            problems.push(format!("relevance: {name} isn't drawn"));
+        }
     }
     problems
 }

@@ -34,7 +34,7 @@ impl Tally {
         problems.extend(annotations::disagreements(trial));
         problems.extend(programs::signs_of_life(trial, folded));
         problems.extend([quantities::disagreements(trial, folded), danger::disagreements(trial)].concat());
-        problems.extend(relevance::disagreements(trial));
+        problems.extend(relevance::disagreements(trial, folded));
         if let Some(unseen) = looks::unseen(&trial.action, next, folded) {
             *self.checked.entry("looks").or_default() += 1;
             problems.extend(unseen);

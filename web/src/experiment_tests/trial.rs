@@ -88,6 +88,6 @@ impl Stop {
 
 impl Trial {
     pub(super) fn caption(&self) -> String {
-        self.next.picture.cast.caption(&self.report.caption)
+        self.next.picture.cast.for_run(&self.next.run).caption(&self.report.caption)
     }
 }

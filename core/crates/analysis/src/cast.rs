@@ -5,7 +5,9 @@ use std::fmt::Display;
 
 use crate::command::{Command, Keys};
 use crate::narration::{Sentence, Span, sentence_case};
+use crate::queries::writes_changelog;
 use crate::timeline::Run;
+use crate::world::World;
 
 /// A label already says what kind of thing it names.
 const KINDS: [&str; 3] = ["producer ", "consumer ", "controller "];
@@ -74,17 +76,36 @@ impl Cast {
         let topics = world.user_topics();
         let names = || world.names().iter().map(|(_, name)| name).chain(topics.iter().map(|topic| topic.as_str()));
         members.retain(|member| names().all(|name| name != member.label));
+        let mut cast = Cast { members }.with_programs(world);
         for command in run.executed().iter().map(|it| it.line.command.unscoped()) {
-            for member in &mut members {
+            for member in &mut cast.members {
                 member.is_ambiguous |= sends_word(command, &member.id);
             }
         }
-        Cast { members }
+        cast
     }
 
+    /// Gives one name to both halves of each program that reads and writes: its producer's label, or its consumer's
+    /// name if it keeps a count. The label that this covers still works in a command.
+    #[must_use]
+    pub fn with_programs(mut self, world: &World) -> Cast {
+        for producer in world.producers.keys().copied() {
+            let Some(consumer) = world.handler_with(producer) else { continue };
+            let (reader, writer) = (world.names().resolve(consumer), world.names().resolve(producer));
+            if writes_changelog(world, producer) {
+                let label = self.name(&reader);
+                self.members.push(Member { id: writer, label, is_ambiguous: false });
+            } else if let Some(label) = self.label_of(&writer).map(str::to_owned) {
+                self.members.push(Member { id: reader, label, is_ambiguous: false });
+            }
+        }
+        self
+    }
+
+    /// Of several, the last.
     #[must_use]
     pub fn label_of(&self, id: &str) -> Option<&str> {
-        self.members.iter().find(|member| member.id == id).map(|member| member.label.as_str())
+        self.members.iter().rfind(|member| member.id == id).map(|member| member.label.as_str())
     }
 
     #[must_use]
@@ -269,6 +290,16 @@ mod tests {
         let cast = shop().for_run(&Run::play(&Script::parse(script).script));
         assert_eq!(cast.label("p1 sends c1 to t1"), "checkout sends c1 to t1");
         assert_eq!(cast.name("c1"), "packing 1");
+    }
+
+    #[test]
+    fn a_program_that_reads_and_writes_has_one_name() {
+        let script = "version 4\ncluster brokers=1\ntopic in\ntopic out\nwait 200\nproducer p1\nconsumer c1 topic=in\n\
+            process c1 producer=p1 output.topic=out";
+        let labels = cast(&[("p1", "billing"), ("c1", "reader")]).unwrap();
+        let cast = labels.for_run(&Run::play(&Script::parse(script).script));
+        assert_eq!(cast.label("Consumer c1 is down, and so is p1"), "Billing is down, and so is billing");
+        assert_eq!([cast.to_ids("send billing"), cast.to_ids("poll reader")], ["send p1", "poll c1"]);
     }
 
     #[test]

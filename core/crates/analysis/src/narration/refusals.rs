@@ -82,7 +82,7 @@ pub fn refused(refusal: Refusal) -> String {
         Refusal::NothingToReassign => {
             String::from("the partition is already on these brokers, in this order; change the brokers or the order")
         }
-        Refusal::IsFenced(id) => format!("broker {id} is already fenced; its heartbeats will bring it back"),
+        Refusal::IsFenced(id) => format!("broker {id} is fenced until the controller gets its heartbeats again"),
         Refusal::NothingDue => {
             String::from("nothing is scheduled to happen; send something, or let time pass with `wait`")
         }

@@ -70,6 +70,7 @@ pub struct Outcome {
     without_action: Vec<Change>,
     /// No service is down, and no request is about to stall on a lost message.
     is_all_working: bool,
+    tells_totals: bool,
 }
 
 impl Outcome {
@@ -91,7 +92,13 @@ impl Outcome {
         );
         changes.extend(effects::between(&before, &after, events).into_iter().map(Change::Effect));
         changes.sort_by_key(Change::rank);
-        Outcome { changes, timer, earlier: earlier.findings, without_action: Vec::new(), is_all_working }
+        let (earlier, without_action) = (earlier.findings, Vec::new());
+        Outcome { changes, timer, earlier, without_action, is_all_working, tells_totals: false }
+    }
+
+    /// For a picture whose figures count from the start of the run: each harm also says what it adds up to.
+    pub(crate) fn with_totals(self) -> Self {
+        Outcome { tells_totals: true, ..self }
     }
 
     /// Whether a learner might blame the action for a change that had been under way before it.

@@ -3,10 +3,13 @@
 use super::faults::Place;
 use super::game::Game;
 use super::simulation::Simulation;
+use crate::cast::Cast;
+use crate::frame::Term;
 use crate::goal::sends;
 use crate::narration::sentence_case;
 use crate::outcome::{Change, Effect, Outage, Outcome, Service};
 use crate::queries::is_down;
+use crate::summary::FindingKind;
 use crate::world::World;
 
 /// A caption takes further sentences while it stays this short.
@@ -58,14 +61,15 @@ impl Game {
 
     fn outcome_in(&self, world: &Simulation) -> String {
         let mut folded = world.stretch.folded(&world.cluster);
-        let mut outcome = Outcome::since(&mut folded, 0);
+        let mut outcome = Outcome::since(&mut folded, 0).with_totals();
         outcome.changes.retain(|change| is_news(change, world.world()));
-        let report = outcome.report(folded.run(), self.toy.terms(), "");
-        let caption = self.programs(world).caption(report.caption);
+        // A toy's picture says "in sync", and never "ISR".
+        let report = outcome.report(folded.run(), self.toy.terms().without(Term::InSyncReplicas), "");
+        let caption = with_drawn_partitions(&self.cast, world.world(), self.cast.caption(report.caption));
         // The newest fault comes first, unless the caption opens with its machine anyway.
         let opening = caption.split(". ").next().unwrap_or_default().to_lowercase();
         let newest = world.faults.present.last().filter(|fault| match fault.place {
-            Place::Machine(id) => !opening.contains(&self.program_name(id)),
+            Place::Machine(id) => !opening.contains(&self.name(id)),
             Place::Wire(_) => true,
         });
         let fault = newest.map(|fault| sentence_case(self.fault_clause(fault)) + ".").unwrap_or_default();
@@ -73,14 +77,31 @@ impl Game {
     }
 }
 
+/// A toy draws no `orders-0`. It has the topic's name where that is one log, and "partition 0" where it isn't.
+fn with_drawn_partitions(cast: &Cast, world: &World, mut caption: String) -> String {
+    let partitions = world.partitions_of_users();
+    for id in &partitions {
+        let is_alone = partitions.iter().filter(|other| other.topic == id.topic).count() == 1;
+        let drawn = if is_alone { cast.label(id.topic) } else { format!("partition {}", id.index) };
+        caption = caption.replace(&cast.label(id), &drawn);
+    }
+    caption
+}
+
 /// A toy's records never stop being written, read and removed.
 fn is_news(change: &Change, world: &World) -> bool {
     match change {
         Change::Effect(Effect::Stored { .. } | Effect::Read { .. } | Effect::Behind { .. }) => false,
         Change::Effect(Effect::Removed { .. } | Effect::Event(_)) | Change::Waiting { wait: None, .. } => false,
-        // Its consumer is down too, and both are one program.
-        Change::Broke(Outage { service: Service::Writing(id), .. }) if world.handler_with(*id).is_some() => {
-            !is_down(world, *id)
+        // The outage that blocks it is told.
+        Change::Harm(finding) => finding.kind != FindingKind::Stuck || finding.records > 0,
+        // A program that is down is told of by its consumer, and one that stands by has nothing to write.
+        Change::Broke(Outage { service: Service::Writing(id), .. })
+        | Change::StillBroken(Outage { service: Service::Writing(id), .. })
+            if let Some(reader) = world.handler_with(*id) =>
+        {
+            let has_records = world.producer_views(*id).any(|queue| queue.incomplete_since().is_some());
+            !is_down(world, *id) && (has_records || world.places(reader).next().is_some())
         }
         _ => true,
     }

@@ -1,15 +1,12 @@
 //! What can be done to each machine and wire of a toy.
 
 use super::game::Game;
-use super::simulation::Simulation;
 use super::trouble::{FaultKind, PresentFault};
-use crate::cast::Cast;
 use crate::command::Link;
 use crate::frame::Term;
 use crate::ids::Endpoint;
 use crate::narration::endpoint_name;
-use crate::queries::{Health, writes_changelog};
-
+use crate::queries::Health;
 use crate::world::World;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -55,11 +52,11 @@ impl Game {
                     false => ("Cut off", Change::CutOff(id)),
                 };
                 let (verb, script) = of_process(world, &self.toy.script, id);
-                [(verb, Change::Script(script)), of_links].map(|it| fault(&self.program_name(id), it)).into()
+                [(verb, Change::Script(script)), of_links].map(|it| fault(&self.name(id), it)).into()
             }
             // Such a wire only comes back with the others of its machine.
             Place::Wire(link) if let Some(id) = cut_off.iter().find(|id| is_link_of(world, **id, link)) => {
-                vec![fault(&self.program_name(*id), ("Reconnect", Change::Reconnect(*id)))]
+                vec![fault(&self.name(*id), ("Reconnect", Change::Reconnect(*id)))]
             }
             Place::Wire(link) => {
                 let subject = format!("the link from {} to {}", self.name(link.from), self.name(link.to));
@@ -96,7 +93,7 @@ impl Game {
     /// Such as "broker 2 is down".
     pub(super) fn fault_clause(&self, fault: &PresentFault) -> String {
         match fault.place {
-            Place::Machine(id) => format!("{} is {}", self.program_name(id), fault.kind.state()),
+            Place::Machine(id) => format!("{} is {}", self.name(id), fault.kind.state()),
             Place::Wire(link) => format!("{} can't reach {}", self.name(link.to), self.name(link.from)),
         }
     }
@@ -109,26 +106,6 @@ impl Game {
             None => endpoint_name(id),
         }
     }
-
-    pub(super) fn program_name(&self, id: Endpoint) -> String {
-        self.name(face(self.worlds[0].world(), id))
-    }
-
-    /// The cast, with one name for both halves of a program that reads and writes.
-    pub(super) fn programs(&self, world: &Simulation) -> Cast {
-        let mut cast = self.cast.clone();
-        for id in processes(world.world()).filter(|id| face(world.world(), *id) != *id) {
-            cast.rename(&id.to_string(), &self.program_name(id));
-        }
-        cast
-    }
-}
-
-/// A program that reads and writes is drawn as its producer, and has that one's name.
-fn face(world: &World, id: Endpoint) -> Endpoint {
-    let drawn = world.producers.keys().filter(|producer| !writes_changelog(world, **producer));
-    let mut drawn = drawn.map(|producer| Endpoint::from(*producer));
-    drawn.find(|producer| process_of(world, *producer) == id).unwrap_or(id)
 }
 
 /// A handler's producer runs in its consumer's process.

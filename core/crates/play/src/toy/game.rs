@@ -64,7 +64,7 @@ impl Game {
     fn deployed(toy: Arc<Toy>, positions: Vec<usize>) -> Game {
         let worlds: Vec<_> = toy.scripts(&positions).iter().map(|script| Simulation::start(&toy, script)).collect();
         let mut game = Game {
-            cast: Cast::new(&toy.cast).unwrap_or_default(),
+            cast: Cast::new(&toy.cast).unwrap_or_default().with_programs(worlds[0].world()),
             goals: Arc::new(parse_goals(&toy, worlds[0].world().names())),
             toy,
             worlds,

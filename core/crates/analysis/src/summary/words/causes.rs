@@ -107,7 +107,7 @@ pub fn explain(cause: Cause) -> String {
         TopicRecreated => "The topic was deleted and created again, and the consumer kept its old position.".into(),
         PositionRewound => "The log was truncated, so the consumer went back.".into(),
         RetentionTime { .. } | RetentionSize { .. } => "Retention deleted the segment before it was read.".into(),
-        RecordsDeleted => "That part of the log was deleted before it was read.".into(),
+        RecordsDeleted => "Those records were deleted before it could read them.".into(),
 
         NoLeader { replicas: 1, .. } => "There is no leader, because the only replica is unavailable.".into(),
         NoLeader { .. } => "There is no leader, because no eligible replica is available.".into(),

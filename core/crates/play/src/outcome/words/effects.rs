@@ -7,10 +7,11 @@ use super::{Writer, event_sentence};
 use crate::actions::can_tell;
 use crate::event::{ConsumerEvent, Event, EventKind};
 use crate::groups::GroupPhase;
-use crate::ids::{BrokerId, Endpoint, GroupIndex, PartitionId, ProducerIndex};
+use crate::ids::{BrokerId, Endpoint, GroupId, GroupIndex, PartitionId, ProducerIndex};
 use crate::narration::partitions::partition_list;
 use crate::narration::{count, duration};
 use crate::outcome::effects::{Effect, Remover};
+use crate::world::Process;
 
 /// " after 9 s", if that is long enough to notice.
 fn after(ms: i64) -> String {
@@ -168,9 +169,21 @@ impl Writer<'_> {
     fn group(&self, group: GroupIndex, phase: GroupPhase, has_moved: bool) -> String {
         match phase {
             GroupPhase::Stable if has_moved => self.choose(format!("Group {group} has rebalanced."), ""),
-            GroupPhase::Empty => format!("Group {group} has no members left."),
+            GroupPhase::Empty => self.empty_group(group),
             GroupPhase::Stable => self.choose(format!("Group {group} has rebalanced, and no partition has moved."), ""),
             _ => format!("Group {group} is waiting for its members, to share out the partitions again."),
+        }
+    }
+
+    /// A member that has lost touch goes on claiming its partitions.
+    fn empty_group(&self, group: GroupIndex) -> String {
+        let world = self.run.end();
+        let mut members = world.consumers.values().filter(|it| it.group() == GroupId::Named(group));
+        match members.find(|it| it.process() == Process::Up && world.places(it.id).next().is_some()) {
+            Some(unaware) => {
+                format!("Group {group} has dropped its last member, but consumer {} hasn't heard.", unaware.id)
+            }
+            None => format!("Group {group} has no members left."),
         }
     }
 

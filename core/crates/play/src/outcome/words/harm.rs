@@ -73,7 +73,8 @@ impl Writer<'_> {
         }
         let cause = fault_behind_silence(finding).map_or(cause.clone(), |fault| self.choose(fault, cause));
         let setting = finding.settings().iter().find_map(|it| unusual_setting(it.name, &it.value));
-        format!("{} {cause}", finding_headline(finding)).trim_end().to_owned() + &setting.unwrap_or_default()
+        let total = if self.tells_totals { self.total(finding) } else { String::new() };
+        format!("{}{total} {cause}", finding_headline(finding)).trim_end().to_owned() + &setting.unwrap_or_default()
     }
 
     fn cause(&self, finding: &Finding) -> String {

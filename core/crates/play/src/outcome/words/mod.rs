@@ -55,6 +55,7 @@ struct Writer<'a> {
     has_retention: bool,
     /// What had been found before the action.
     earlier: &'a [Finding],
+    tells_totals: bool,
 }
 
 impl Outcome {
@@ -62,7 +63,12 @@ impl Outcome {
     #[must_use]
     pub fn report(&self, run: &Run, terms: Terms, action: &str) -> Report {
         let has_retention = self.changes.iter().any(Change::is_retention);
-        let writer = Writer { has_retention, earlier: &self.earlier, ..Writer::new(run, terms) };
+        let writer = Writer {
+            has_retention,
+            earlier: &self.earlier,
+            tells_totals: self.tells_totals,
+            ..Writer::new(run, terms)
+        };
         let mut told = Vec::new();
         for change in self.changes.iter().filter(|change| !is_idle_client(change)) {
             let inevitable = self.inevitable(change).filter(|_| change.is_news());
@@ -184,7 +190,7 @@ fn rounded_up(ms: i64) -> i64 {
 
 impl<'a> Writer<'a> {
     fn new(run: &'a Run, terms: Terms) -> Self {
-        Writer { run, terms, later: Cell::new(None), has_retention: false, earlier: &[] }
+        Writer { run, terms, later: Cell::new(None), has_retention: false, earlier: &[], tells_totals: false }
     }
 
     /// A client with a name of its own needs no "producer" before it.

@@ -86,7 +86,7 @@ impl Writer<'_> {
 
     pub(super) fn recovery(&self, outage @ Outage { service, partitions, .. }: &Outage) -> String {
         match service {
-            Service::Partition => format!("Records can be written and read again{}.", self.place("in", partitions)),
+            Service::Partition => format!("Kafka takes writes and serves reads again{}.", self.place("in", partitions)),
             Service::Committing => format!("New records{} become readable again.", self.place("in", partitions)),
             Service::Electing => "Leaders can be elected again.".to_owned(),
             Service::Writing(id) if outage.is_stopped_client() => format!("Producer {id} is running again."),

@@ -108,7 +108,7 @@ fn add_program(drawing: &mut Drawing, program: &Program, area: Bounds) {
     let (half, inner) = ((area.height - BAND) / 2.0, area.width - 2.0 * PADDING);
     let reads = match program.blocking_call {
         Some(call) => format!("in {call}"),
-        None => format!("{}: {}", reader.name, reader.status),
+        None => format!("{}: {}", reader_name(drawing, program), reader.status),
     };
     for (body, text, top) in [(writer, &writer.status, area.y + BAND), (reader, &reads, area.y + BAND + half)] {
         let text = label(0.0, 0.0, elide(&drawing.cast.label(text), TextStyle::Small, inner), tone_class(body.tone));
@@ -119,6 +119,12 @@ fn add_program(drawing: &mut Drawing, program: &Program, area: Bounds) {
     }
     drawing.add_button(writer, Bounds { height: BAND + half, ..area });
     drawing.add_button(reader, Bounds { y: area.y + BAND + half, height: half, ..area });
+}
+
+/// The box already has the name of a program whose halves share one.
+fn reader_name(drawing: &Drawing, program: &Program) -> String {
+    let name = drawing.cast.name(&program.reader.name);
+    if name == drawing.cast.name(&program.writer.name) { "consumer".to_owned() } else { name }
 }
 
 fn with_ports(key: String, route: &Route, class: &'static str) -> Shape {

@@ -98,7 +98,7 @@ fn add_program(drawing: &mut Drawing, program: &Program, area: Bounds) {
     let room = area.width - band - ROW_PADDING - 2.0;
     drawing.add(
         Shape::new(format!("status/{}", reader.name), point(area.x + band + ROW_PADDING, area.y + middle), "")
-            .text(line(0.0, -2.5, &drawing.cast.name(&reader.name), room, ""))
+            .text(line(0.0, -2.5, &super::reader_name(drawing, program), room, ""))
             .text(line(0.0, 11.5, &drawing.cast.label(&reader.status), room, ink)),
     );
     drawing.add_button(&writer, Bounds { width: band, ..area });
