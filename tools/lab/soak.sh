@@ -63,7 +63,7 @@ fi
 if [[ $1 == --toys ]]; then
   [[ $# == 1 || $* =~ ^--toys\ --every\ [1-9][0-9]*$ ]] || wrong "--toys only takes --every N"
   need_rust
-  TOY_SOAK=${3:-1} exec cargo test --quiet --locked --workspace --lib -- --nocapture toy_tests::soak
+  TOY_SOAK=${3:-1} exec cargo test --quiet --locked --profile native -p kafka-lab-content --test toy_soak -- --nocapture
 fi
 if [[ $1 == --what-ifs ]]; then
   [[ $# == 1 || $* =~ ^--what-ifs\ --seeds\ [0-9]+\.\.[0-9]+$ ]] || wrong "--what-ifs only takes --seeds A..B"

@@ -4,7 +4,6 @@ mod dials;
 mod goals;
 mod motion;
 mod pictures;
-mod soak;
 
 use std::sync::Arc;
 

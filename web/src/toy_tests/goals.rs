@@ -21,7 +21,7 @@ fn assert_contains(text: &str, part: &str) {
 fn a_toy_opens_with_no_result_and_a_written_caption() {
     for (name, game) in games() {
         assert!(!game.goal().has_result() && game.written_caption().is_some(), "{name}");
-        let shown = game.controls().iter().filter(|control| control.is_shown).count();
+        let shown = game.controls().len() - game.hidden_controls().len();
         assert!(shown <= 1, "{name} opens with {shown} controls");
     }
 }
@@ -118,7 +118,7 @@ fn the_obvious_press_shows_the_lesson_and_brings_the_next_control() {
     let game = after("02", &[("new", 3)]);
     assert_eq!(ticks(&game), [true, false]);
     assert_contains(&game.goal().note, "The log still had them");
-    assert!(game.controls().iter().all(|control| control.is_shown));
+    assert!(game.hidden_controls().is_empty());
 }
 
 #[test]
@@ -190,4 +190,24 @@ fn a_counter_that_is_cut_off_gets_no_clicks() {
         game.advance(100);
     }
     assert_eq!(figure(&game, 0), 0, "it has dropped a click");
+}
+
+#[test]
+fn a_crash_during_a_restart_does_not_pass_for_a_clean_end() {
+    let mut game = after("01a", &[("linger: 3 s", 0)]);
+    play_until(&mut game, |game| game.read("pending p1") == Some(0) && game.read("running p1") == Some(1));
+    assert!(game.make("linger: 4 s") && game.make("Crash checkout"));
+    play(&mut game, 2_000);
+    assert!(!ticks(&game)[1]);
+}
+
+#[test]
+fn a_caption_names_a_partition_as_the_picture_does() {
+    let mut game = after("03", &[("Crash packing 1", 0)]);
+    play_until(&mut game, |game| game.frame().caption.contains("took over partition 0"));
+    let mut game = after("02", &[("Cut off accounting", 0), ("Crash checkout", 0)]);
+    for _ in 0..40 {
+        play(&mut game, 500);
+        assert!(!game.frame().caption.contains("orders-0"), "{}", game.frame().caption);
+    }
 }

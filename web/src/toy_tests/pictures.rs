@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use kafka_lab_picture::cluster::Health;
 use kafka_lab_picture::frame::picture::{Host, Instrument};
-use kafka_lab_play::toy::{ControlState, Game, Place};
+use kafka_lab_play::toy::{Game, Place};
 use web_drawing::paint::shape::{Bounds, Role, collisions, grow, rect};
 use web_drawing::pictures::toy::film::{picture_of, texts_of};
 use web_drawing::pictures::toy::{Slot, ToyPicture};
@@ -34,11 +34,10 @@ fn problems(game: &Game, size: (f64, f64)) -> Vec<String> {
     problems.extend(things.iter().filter(|(_, it)| !is_inside(it)).map(|(name, _)| format!("{name} is cut off")));
     problems.extend(collisions(&things));
     let is_placed = |index| slots.iter().any(|(slot, _)| *slot == Slot::Control(index));
-    let is_seated = |(index, control): (usize, &ControlState)| is_placed(index) == control.is_shown;
-    problems.extend(
-        (!game.controls().iter().enumerate().all(is_seated))
-            .then(|| "a control has no place, or one too soon".to_owned()),
-    );
+    let hidden = game.hidden_controls();
+    if (0..game.controls().len()).any(|index| is_placed(index) == hidden.contains(&index)) {
+        problems.push("a control has no place, or one too soon".to_owned());
+    }
     for shapes in stages.iter().map(|stage| &stage.shapes).chain([&readout]) {
         let keys = BTreeSet::from_iter(shapes.iter().map(|shape| &shape.key));
         problems.extend((keys.len() < shapes.len()).then(|| "two shapes have one key".to_owned()));

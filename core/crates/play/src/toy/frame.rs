@@ -53,13 +53,12 @@ impl Game {
     #[must_use]
     pub fn frame(&self) -> ToyFrame {
         let worlds = self.worlds.iter().enumerate().map(|(index, world)| self.world_frame(index, world)).collect();
-        let hidden_controls = (0..self.toy.controls.len()).filter(|index| !self.progress.shown[*index]).collect();
         ToyFrame {
             now: self.worlds[0].now(),
             worlds,
             caption: self.caption(),
             is_holding: self.holding().is_some(),
-            hidden_controls,
+            hidden_controls: self.hidden_controls(),
         }
     }
 

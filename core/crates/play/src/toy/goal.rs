@@ -78,11 +78,13 @@ impl Game {
     /// The progress after another stretch of simulated time.
     pub(super) fn progress_after(&self, ms: i64) -> Progress {
         let (mut progress, judge) = (self.progress.clone(), self.judge());
+        // A restart flushes and ends the writer, which isn't the learner's doing.
+        let is_restarting = self.worlds[0].is_restarting();
         for (index, (task, own)) in self.toy.tasks.iter().zip(&mut progress.tasks).enumerate() {
             if own.is_done {
                 continue;
             }
-            let is_met = self.allows_faults(task) && judge.holds(&task.when);
+            let is_met = !is_restarting && self.allows_faults(task) && judge.holds(&task.when);
             own.held_ms = if is_met { own.held_ms + ms } else { 0 };
             if is_met && own.held_ms >= task.for_ms.into() {
                 (own.is_done, progress.just_done) = (true, Some(index));

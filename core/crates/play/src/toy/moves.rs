@@ -19,8 +19,6 @@ pub struct ControlState {
     /// A dial's position.
     pub position: usize,
     pub is_enabled: bool,
-    /// It has appeared.
-    pub is_shown: bool,
 }
 
 /// A move that has been made.
@@ -169,10 +167,15 @@ impl Game {
                 label: label.clone(),
                 position: self.positions[index],
                 is_enabled: is_usual || control.otherwise.is_some(),
-                is_shown: self.progress.shown[index],
             }
         };
         self.toy.controls.iter().enumerate().map(state).collect()
+    }
+
+    /// Those that haven't appeared yet, by their indexes.
+    #[must_use]
+    pub fn hidden_controls(&self) -> Vec<usize> {
+        (0..self.toy.controls.len()).filter(|index| !self.progress.shown[*index]).collect()
     }
 
     /// Starts over, and plays the way to win until a control is touched.

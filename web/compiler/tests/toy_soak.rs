@@ -1,13 +1,15 @@
 //! A toy can be won after any moves, or says why it can't. `./lab soak --toys` also prints everything that it said.
+//! `TOY=04` plays only that one.
 
 use std::collections::BTreeMap;
+use std::fs;
 use std::mem::discriminant;
+use std::sync::Arc;
 
 use kafka_lab_model::ids::Endpoint;
 use kafka_lab_play::toy::{ControlKind, Game, Place};
 
-use super::{FRAME_MS, games};
-
+const FRAME_MS: i64 = 100;
 const TRIPLES: u64 = 500;
 /// In real time.
 const WAITS_MS: [i64; 2] = [500, 7_000];
@@ -17,6 +19,19 @@ const SAMPLE: usize = 2_003;
 
 /// Moves, each with the real time that passes after it.
 type Case = Vec<(String, i64)>;
+
+/// Each with its scene's name.
+fn games() -> Vec<(String, Game)> {
+    let mut games = Vec::new();
+    for folder in fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../content")).expect("the folder").flatten() {
+        let Ok(text) = fs::read_to_string(folder.path().join("toy.toml")) else { continue };
+        let toy = toml::from_str(&text).expect("a toy");
+        games.push((folder.file_name().display().to_string(), Game::new(Arc::new(toy))));
+    }
+    games.sort_by(|one, other| one.0.cmp(&other.0));
+    assert!(!games.is_empty());
+    games
+}
 
 /// The dials' ends, the buttons, and a typed key.
 fn control_moves(game: &Game) -> Vec<String> {
@@ -113,7 +128,7 @@ impl Session<'_> {
     fn make(&mut self, text: &str, wait_ms: i64) {
         let id = text.split(':').next().unwrap_or_default();
         let control = self.game.toy().controls.iter().position(|control| control.id == id);
-        let is_there = |game: &Game| control.is_none_or(|index| game.controls()[index].is_shown);
+        let is_there = |game: &Game| control.is_none_or(|index| !game.hidden_controls().contains(&index));
         if !is_there(&self.game) {
             self.moves.push(format!("(the way to win, until {id} appears)"));
             self.undo_faults_and_play_on(is_there);
@@ -141,7 +156,8 @@ impl Session<'_> {
 fn a_toy_can_be_won_after_any_moves_or_says_why_not() {
     let every = std::env::var("TOY_SOAK").ok().map(|every| every.parse().expect("TOY_SOAK is a number"));
     let (mut failures, mut number) = (Vec::new(), 0_usize);
-    for (name, start) in games() {
+    let only = std::env::var("TOY").ok();
+    for (name, start) in games().into_iter().filter(|(name, _)| only.as_ref().is_none_or(|only| only == name)) {
         let (mut sightings, mut played, mut stuck) = (Sightings::new(), 0, 0);
         for case in cases(&start) {
             number += 1;
