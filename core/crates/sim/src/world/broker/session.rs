@@ -164,8 +164,17 @@ impl Acting<'_> {
             AlterAnswer::AwaitMetadata => {
                 self.emit(EventKind::Replica(ReplicaEvent::IsrRefused { broker: id, error, falls_back: false }));
             }
+            // This refusal names no successor, so it mustn't turn the broker away from one that it has found meanwhile.
+            AlterAnswer::SendAgain if self.has_left_controller(id, request.to) => {
+                let until = Some(self.world.tick.plus_ms(self.world.next_contact_ms(ControllerContact::NoController)));
+                self.emit(EventKind::Network(NetworkEvent::AskLater { request, until }));
+            }
             AlterAnswer::SendAgain => self.refused_by_controller(id, request, ControllerError::NotController(None)),
         }
+    }
+
+    fn has_left_controller(&self, id: BrokerId, asked: Endpoint) -> bool {
+        self.world.brokers.get(&id).is_some_and(|broker| Endpoint::Controller(broker.duties.controller) != asked)
     }
 
     fn refused_by_controller(&mut self, id: BrokerId, request: MessageId, error: ControllerError) {
