@@ -211,3 +211,26 @@ fn a_caption_names_a_partition_as_the_picture_does() {
         assert!(!game.frame().caption.contains("orders-0"), "{}", game.frame().caption);
     }
 }
+
+/// Its heartbeats were sent on to the active controller, and each refused ISR change turned it away again.
+#[test]
+fn a_deposed_leader_finds_the_active_controller_while_it_proposes_a_smaller_isr() {
+    let mut game = game("04a");
+    let moves = [("", 5), ("Cut off broker 1", 5), ("Cut off controller 2", 70), ("Cut off controller 3", 70)];
+    for (text, frames) in moves {
+        assert!(text.is_empty() || game.make(text));
+        for _ in 0..frames {
+            game.advance(100);
+        }
+    }
+    game.repairs().iter().for_each(|repair| game.inject(repair));
+    play_until(&mut game, |game| game.read("believed-leaders") == Some(1));
+}
+
+#[test]
+fn a_toy_has_not_recovered_while_a_client_waits_for_a_lost_reply() {
+    let mut game = after("07", &[("Cut off packing 1", 1), ("Reconnect packing 1", 10)]);
+    assert_contains(&game.goal().note, "a moment to recover");
+    assert!(!game.frame().caption.contains("can still be written and read"), "{}", game.frame().caption);
+    play_until(&mut game, |game| game.written_caption().is_some());
+}

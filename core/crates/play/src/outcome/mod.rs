@@ -17,6 +17,7 @@ pub use effects::Effect;
 pub(crate) use effects::is_effect;
 pub use hidden::Hidden;
 pub use services::{Outage, Service};
+pub(crate) use timers::has_stalled_request;
 pub use timers::{Deadline, Timer};
 pub use words::{Report, kafka_default, untaught_term};
 pub(crate) use words::{event_sentence, why_nothing_came};
@@ -229,7 +230,7 @@ impl Change {
 fn loses_a_message(world: &World, events: &[Arc<Event>]) -> bool {
     !world.network.drop_next.is_empty()
         || events.iter().any(|event| matches!(event.kind, EventKind::Commanded(Command::Drop { .. })))
-        || timers::lost_fetches(world).next().is_some()
+        || has_stalled_request(world)
 }
 
 /// Outages and waiting records come from the world, without the summary's grace period. A consumer that waits for the

@@ -12,7 +12,7 @@ use crate::seam::Part;
 use crate::waits::{
     Blocker, Elections, Wait, elections, fault_between, is_lost, of_partition, reaches_controller, running_leader,
 };
-use crate::world::{CLEANING_MS, FETCH_BACKOFF_MS, PartitionView, Process, Role, World};
+use crate::world::{Asked, CLEANING_MS, FETCH_BACKOFF_MS, PartitionView, Process, Role, World};
 
 /// A request or a follower that is less late than this is just on its way.
 const LATE_MS: i64 = 80;
@@ -134,7 +134,7 @@ fn replica_lag(view: PartitionView<'_>) -> Option<(Deadline, Tick)> {
 }
 
 /// The followers that can reach their leader, but still wait for a reply that will never come.
-pub(super) fn lost_fetches(world: &World) -> impl Iterator<Item = (Deadline, Tick)> {
+fn lost_fetches(world: &World) -> impl Iterator<Item = (Deadline, Tick)> {
     let views = world.partitions_of_users().into_iter().map(|id| world.partition(id));
     views.flat_map(move |view| {
         view.brokers().filter_map(move |follower| {
@@ -147,6 +147,22 @@ pub(super) fn lost_fetches(world: &World) -> impl Iterator<Item = (Deadline, Tic
             is_stalled.then(|| (Deadline::Refetch(follower.id), asked.give_up.plus_ms(FETCH_BACKOFF_MS)))
         })
     })
+}
+
+/// Whether a running process waits for a lost write or fetch, although nothing keeps it from the leader any more.
+pub(crate) fn has_stalled_request(world: &World) -> bool {
+    let is_stalled = |view: PartitionView<'_>, asked: Asked| {
+        world.process(asked.request.from) == Process::Up
+            && running_leader(view).is_some_and(|leader| asked.request.to == leader.into())
+            && world.partition_views().all(|view| is_lost(view, asked))
+    };
+    let has_stalled_client = |view: PartitionView<'_>| {
+        let writes = view.producers().flat_map(|producer| producer.in_flight().map(|(asked, _)| asked));
+        let fetches = world.consumers.values().filter_map(|it| it.fetch_status(running_leader(view)?).asked());
+        writes.chain(fetches).any(|asked| is_stalled(view, asked))
+    };
+    lost_fetches(world).next().is_some()
+        || world.partitions_of_users().into_iter().any(|id| has_stalled_client(world.partition(id)))
 }
 
 fn transaction(view: PartitionView<'_>) -> Option<(Deadline, Tick)> {

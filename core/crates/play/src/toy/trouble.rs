@@ -3,6 +3,7 @@
 use super::faults::{Place, is_link_of, processes};
 use crate::groups::GroupPhase;
 use crate::ids::{Endpoint, Tick};
+use crate::outcome::has_stalled_request;
 use crate::queries::{Health, metadata};
 use crate::waits::{Wait, waiting_for};
 use crate::world::{PartitionView, World};
@@ -80,11 +81,13 @@ impl Faults {
         }
         present.sort_by_key(|fault| self.present.iter().position(|old| old == fault).unwrap_or(usize::MAX));
         self.present = present;
-        if !self.mended.is_empty() && is_amiss(world) {
+        let is_stalled = !self.mended.is_empty() && has_stalled_request(world);
+        if is_stalled || !self.mended.is_empty() && is_amiss(world) {
             self.last_amiss = now;
         }
         let is_calm = now.0 - self.last_amiss.0 >= CALM_MS;
-        self.mended.retain(|(_, at)| !is_calm && now.0 - at.0 < RECOVERY_MS_MAX);
+        // A lost request ends with its timeout, however long that is.
+        self.mended.retain(|(_, at)| !is_calm && (is_stalled || now.0 - at.0 < RECOVERY_MS_MAX));
     }
 
     fn of_process(&self, view: PartitionView<'_>, id: Endpoint) -> Option<FaultKind> {

@@ -92,7 +92,7 @@ impl Writer<'_> {
             Service::Writing(id) if outage.is_stopped_client() => format!("Producer {id} is running again."),
             Service::Reading(id) if outage.is_stopped_client() => format!("Consumer {id} is running again."),
             Service::Writing(id) => format!("Producer {id} gets through to the leader again."),
-            Service::Reading(id) => format!("Consumer {id} can read again."),
+            Service::Reading(id) => format!("Consumer {id} gets through to its broker again."),
             Service::Coordinating(client) => sentence_case(format!("{} can commit again.", endpoint_name(*client))),
         }
     }
