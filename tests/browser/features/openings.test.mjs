@@ -88,7 +88,7 @@ test("a machine's menu works by keyboard, and gives the focus back", async () =>
   await machine.and(page.locator(":focus")).press("Enter");
   await page.locator(".toy-menu button:focus").press("Tab");
   await page.keyboard.press("Enter");
-  await said(page, /Think they lead: 2.*Broker 1 is cut off/);
+  await said(page, /Acting as leader: 2.*Broker 1 is cut off/);
   await closeClean(page);
 });
 

@@ -234,3 +234,27 @@ fn a_toy_has_not_recovered_while_a_client_waits_for_a_lost_reply() {
     assert!(!game.frame().caption.contains("can still be written and read"), "{}", game.frame().caption);
     play_until(&mut game, |game| game.written_caption().is_some());
 }
+
+#[test]
+fn a_resent_receipt_is_not_called_a_payment_read_again() {
+    let mut game = after("08", &[("reply", 0)]);
+    play_until(&mut game, |game| game.read("doubled") == Some(1));
+    assert_contains(&game.frame().caption, "sent 1 receipt again");
+}
+
+#[test]
+fn a_caption_about_lost_orders_adds_up_to_all_of_them() {
+    let game = after("why-fast", &[("linger: 1 s", 1), ("Cut off checkout", 7), ("Crash checkout", 1)]);
+    let lost = game.read("lost").expect("a count");
+    assert!(lost > 10);
+    assert_contains(&game.frame().caption, &format!("{lost} "));
+}
+
+#[test]
+fn a_controller_that_is_cut_off_gives_up_on_nobody() {
+    let mut game = after("04a", &[("Cut off controller 1", 0)]);
+    for _ in 0..10 {
+        game.advance(100);
+        assert!(!game.frame().caption.contains("gives up on broker"), "{}", game.frame().caption);
+    }
+}

@@ -39,7 +39,7 @@ pub fn wait_clause(wait: &Wait, wording: Wording) -> String {
         Wait::NoEligibleReplica { running, awaited, looks_complete } => {
             let why = match looks_complete {
                 true => "as Kafka can't know that nothing is missing there",
-                false => "having missed the latest records",
+                false => "having fallen out of sync",
             };
             format!("{} may not lead, {why}. Kafka waits for {}", broker_list(running), broker_list(awaited))
         }

@@ -66,7 +66,14 @@ pub(super) fn next(world: &World, cluster: &ClusterState) -> Option<Timer> {
 
 /// A broker that only misses the replies keeps its session, because it tries again in time.
 fn is_unheard(world: &World, broker: BrokerId) -> bool {
-    match world.active_controller().and_then(|active| fault_between(world, broker, active.id)) {
+    let Some(active) = world.active_controller() else { return false };
+    // One that has lost its majority can't fence anybody, and is about to be replaced.
+    let followers = world.controllers.keys().filter(|id| **id != active.id);
+    let reached = followers.filter(|id| fault_between(world, **id, active.id).is_none()).count();
+    if reached < world.controllers.len() / 2 {
+        return false;
+    }
+    match fault_between(world, broker, active.id) {
         Some(Blocker::LinkDown { link, .. }) => link.from == Endpoint::Broker(broker),
         fault => fault.is_some(),
     }

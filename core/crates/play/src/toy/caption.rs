@@ -8,7 +8,7 @@ use crate::frame::Term;
 use crate::goal::sends;
 use crate::narration::sentence_case;
 use crate::outcome::{Change, Effect, Outage, Outcome, Service};
-use crate::queries::is_down;
+use crate::queries::{has_left, is_down};
 use crate::summary::FindingKind;
 use crate::world::World;
 
@@ -56,13 +56,20 @@ impl Game {
         if captions.iter().all(|caption| *caption == captions[0]) {
             return captions[0].clone();
         }
-        format!("{}: {}", self.world_name(0), captions[0])
+        let name = self.world_name(0);
+        format!("{}: {}", if name == self.world_name(1) { "The first cluster" } else { &name }, captions[0])
     }
 
     fn outcome_in(&self, world: &Simulation) -> String {
         let mut folded = world.stretch.folded(&world.cluster);
         let mut outcome = Outcome::since(&mut folded, 0).with_totals();
         outcome.changes.retain(|change| is_news(change, world.world()));
+        // These count from the last move, which may be long after the failure.
+        for change in &mut outcome.changes {
+            if let Change::Effect(Effect::Elected { after_ms, .. } | Effect::Reassigned { after_ms, .. }) = change {
+                *after_ms = 0;
+            }
+        }
         // A toy's picture says "in sync", and never "ISR".
         let report = outcome.report(folded.run(), self.toy.terms().without(Term::InSyncReplicas), "");
         let caption = with_drawn_partitions(&self.cast, world.world(), self.cast.caption(report.caption));
@@ -93,6 +100,8 @@ fn is_news(change: &Change, world: &World) -> bool {
     match change {
         Change::Effect(Effect::Stored { .. } | Effect::Read { .. } | Effect::Behind { .. }) => false,
         Change::Effect(Effect::Removed { .. } | Effect::Event(_)) | Change::Waiting { wait: None, .. } => false,
+        // A dial has removed it from the picture.
+        Change::Broke(Outage { service: Service::Reading(id), .. }) => !world.consumers.get(id).is_some_and(has_left),
         // The outage that blocks it is told.
         Change::Harm(finding) => finding.kind != FindingKind::Stuck || finding.records > 0,
         // A program that is down is told of by its consumer, and one that stands by has nothing to write.

@@ -21,7 +21,7 @@ pub enum Chart {
         slots: usize,
         /// The top of the scale, and its label.
         top: (i64, String),
-        /// A value to beat.
+        /// A value to reach.
         line: Option<(i64, String)>,
         moves: Vec<MoveMark>,
     },

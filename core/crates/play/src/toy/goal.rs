@@ -114,7 +114,16 @@ impl Game {
         }
         let hint = self.toy.hints.iter().find(|hint| judge.applies(hint)).map(|hint| self.fill_text(&hint.text));
         let told = || self.progress.just_done.map(|index| self.toy.tasks[index].told.clone());
-        GoalState { tasks, note: hint.or_else(|| self.fault_note()).or_else(told).unwrap_or_default(), is_stuck: false }
+        let note = hint.or_else(|| self.fault_note()).or_else(told).or_else(|| self.opening_note());
+        GoalState { tasks, note: note.unwrap_or_default(), is_stuck: false }
+    }
+
+    /// A task may need a control that isn't there yet.
+    fn opening_note(&self) -> Option<String> {
+        if self.last_move.is_some() || self.hidden_controls().is_empty() {
+            return None;
+        }
+        Some("More controls appear as you need them.".to_owned())
     }
 
     /// Names the fault that keeps every open task from being ticked, if one does.

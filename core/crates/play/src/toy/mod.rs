@@ -205,7 +205,7 @@ pub struct Readout {
     pub chart: Option<ChartKind>,
     /// Shown as numbers. They are also the lines of a [`ChartKind::Trend`].
     pub figures: Vec<Figure>,
-    /// The wait to beat, which [`ChartKind::Waits`] draws as a line.
+    /// The wait to reach, which [`ChartKind::Waits`] draws as a line.
     pub target_ms: Option<u32>,
 }
 

@@ -71,9 +71,13 @@ impl Writer<'_> {
                 _ => cause,
             };
         }
-        let cause = fault_behind_silence(finding).map_or(cause.clone(), |fault| self.choose(fault, cause));
+        // A finding that has grown keeps the origins of its first records.
+        let has_grown = self.earlier.iter().any(|old| old.event == finding.event && is_same_harm(old, finding));
+        let cause = fault_behind_silence(finding)
+            .filter(|_| !has_grown)
+            .map_or(cause.clone(), |fault| self.choose(fault, cause));
         let setting = finding.settings().iter().find_map(|it| unusual_setting(it.name, &it.value));
-        let total = if self.tells_totals { self.total(finding) } else { String::new() };
+        let total = if self.totalled.is_some() { self.total(finding) } else { String::new() };
         format!("{}{total} {cause}", finding_headline(finding)).trim_end().to_owned() + &setting.unwrap_or_default()
     }
 
@@ -112,14 +116,28 @@ impl Writer<'_> {
             })
     }
 
-    /// A sentence with a space before it, if the client had come to the same harm before.
-    fn total(&self, finding: &Finding) -> String {
-        let alike = self.earlier.iter().filter(|old| (old.kind, old.client) == (finding.kind, finding.client));
-        match alike.map(|old| old.records).sum::<usize>() {
-            0 => String::new(),
-            earlier => format!(" That makes {} in all.", earlier + finding.records),
-        }
+    /// How many of the client's records had come to the same harm before.
+    fn earlier_records(&self, finding: &Finding) -> usize {
+        self.earlier.iter().filter(|old| is_same_harm(old, finding)).map(|old| old.records).sum()
     }
+
+    /// A sentence with a space before it, if more of the client's records have come to the same harm.
+    fn total(&self, finding: &Finding) -> String {
+        let mut others = self.earlier_records(finding);
+        for change in self.totalled.unwrap_or_default() {
+            if let Change::Harm(other) = change
+                && **other != *finding
+                && is_same_harm(other, finding)
+            {
+                others += other.records;
+            }
+        }
+        if others == 0 { String::new() } else { format!(" That makes {} in all.", others + finding.records) }
+    }
+}
+
+fn is_same_harm(one: &Finding, other: &Finding) -> bool {
+    (family(one), one.client) == (family(other), other.client)
 }
 
 /// A timeout's name says less than the fault behind it. A broker's own error says why it refused, and the fault that
@@ -173,17 +191,16 @@ fn plain(cause: Cause) -> String {
 /// One for each client and kind of harm. Where the score has earlier harm too, a mark says that it only adds to that.
 pub(super) fn marks(outcome: &Outcome, world: &World) -> Vec<(Endpoint, String)> {
     let mut sums: Vec<(&Finding, usize)> = Vec::new();
-    let is_alike = |one: &Finding, other: &Finding| (family(one), one.client) == (family(other), other.client);
     for change in &outcome.changes {
         let Change::Harm(finding) = change else { continue };
-        match sums.iter_mut().find(|(first, _)| is_alike(first, finding) && skipper(first) == skipper(finding)) {
+        match sums.iter_mut().find(|(first, _)| is_same_harm(first, finding) && skipper(first) == skipper(finding)) {
             Some((_, records)) => *records += finding.records,
             None => sums.push((finding, finding.records)),
         }
     }
     let marks = sums.into_iter().filter_map(|(finding, records)| {
         let (client, what) = mark(finding, world)?;
-        let more = if outcome.earlier.iter().any(|old| is_alike(old, finding)) { " more" } else { "" };
+        let more = if outcome.earlier.iter().any(|old| is_same_harm(old, finding)) { " more" } else { "" };
         Some((client, format!("{records}{more} {what}")))
     });
     marks.collect()

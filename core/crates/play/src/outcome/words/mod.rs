@@ -55,7 +55,8 @@ struct Writer<'a> {
     has_retention: bool,
     /// What had been found before the action.
     earlier: &'a [Finding],
-    tells_totals: bool,
+    /// All changes, if each harm is to say what its kind adds up to.
+    totalled: Option<&'a [Change]>,
 }
 
 impl Outcome {
@@ -63,12 +64,8 @@ impl Outcome {
     #[must_use]
     pub fn report(&self, run: &Run, terms: Terms, action: &str) -> Report {
         let has_retention = self.changes.iter().any(Change::is_retention);
-        let writer = Writer {
-            has_retention,
-            earlier: &self.earlier,
-            tells_totals: self.tells_totals,
-            ..Writer::new(run, terms)
-        };
+        let totalled = self.tells_totals.then_some(&self.changes[..]);
+        let writer = Writer { has_retention, earlier: &self.earlier, totalled, ..Writer::new(run, terms) };
         let mut told = Vec::new();
         for change in self.changes.iter().filter(|change| !is_idle_client(change)) {
             let inevitable = self.inevitable(change).filter(|_| change.is_news());
@@ -190,7 +187,7 @@ fn rounded_up(ms: i64) -> i64 {
 
 impl<'a> Writer<'a> {
     fn new(run: &'a Run, terms: Terms) -> Self {
-        Writer { run, terms, later: Cell::new(None), has_retention: false, earlier: &[], tells_totals: false }
+        Writer { run, terms, later: Cell::new(None), has_retention: false, earlier: &[], totalled: None }
     }
 
     /// A client with a name of its own needs no "producer" before it.

@@ -87,12 +87,12 @@ impl Writer<'_> {
     pub(super) fn recovery(&self, outage @ Outage { service, partitions, .. }: &Outage) -> String {
         match service {
             Service::Partition => format!("Kafka takes writes and serves reads again{}.", self.place("in", partitions)),
-            Service::Committing => format!("New records{} become readable again.", self.place("in", partitions)),
+            Service::Committing => format!("New records{} can become readable again.", self.place("in", partitions)),
             Service::Electing => "Leaders can be elected again.".to_owned(),
             Service::Writing(id) if outage.is_stopped_client() => format!("Producer {id} is running again."),
             Service::Reading(id) if outage.is_stopped_client() => format!("Consumer {id} is running again."),
-            Service::Writing(id) => format!("Producer {id} gets through to the leader again."),
-            Service::Reading(id) => format!("Consumer {id} gets through to its broker again."),
+            Service::Writing(id) => format!("Producer {id} can reach the leader again."),
+            Service::Reading(id) => format!("Consumer {id} can reach its broker again."),
             Service::Coordinating(client) => sentence_case(format!("{} can commit again.", endpoint_name(*client))),
         }
     }

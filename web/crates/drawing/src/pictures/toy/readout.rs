@@ -203,7 +203,7 @@ fn bar(bar: &Bar, place: Bounds, top: i64) -> Shape {
 fn threshold(plot: Bounds, share: f64, text: &str) -> Shape {
     let shape = Shape::new("threshold".to_owned(), point(plot.x, plot.bottom() - plot.height * share), "tone-normal");
     let baseline = if share > 0.7 { 14.0 } else { -5.0 };
-    let text = label(plot.width, baseline, format!("{text} to beat"), "wire-words").right_aligned();
+    let text = label(plot.width, baseline, format!("goal: {text}"), "wire-words").right_aligned();
     shape.path(Path::at(0.0, 0.0).horizontal_to(plot.width), "turn-line").text(text)
 }
 
