@@ -1,7 +1,7 @@
 // The lab in an iframe, and the messages to and from it. An embed and a figure each have one.
 import { frameAddress, labAddress } from "./address.js";
 import { documentParsed, hasAllChildren } from "./children.js";
-import { ScriptError, fetchScript, inlineScript } from "./script.js";
+import { DownloadError, ScriptError, fetchScript, inlineScript } from "./script.js";
 
 /**
  * @import { Look } from "./theme.js"
@@ -24,6 +24,8 @@ export class Frame {
   /** @type {HTMLIFrameElement | undefined} */
   iframe;
   isReady = false;
+  /** A download has failed since it was opened. */
+  isIncomplete = false;
   #element;
   #holder;
   #origin = "";
@@ -66,6 +68,7 @@ export class Frame {
     } catch (error) {
       if (!(error instanceof ScriptError)) throw error;
       if (signal.aborted) return;
+      this.isIncomplete = error instanceof DownloadError;
       this.#holder.fail(noteOf(error.message));
       const fields = { message: error.message, place: "?script", answers: null, fatal: true };
       this.#dispatch({ ns: NAMESPACE, v: VERSION, id: 0, type: "error", ...fields });
@@ -77,7 +80,7 @@ export class Frame {
     this.#opened?.abort();
     this.iframe?.remove();
     this.#opened = this.iframe = undefined;
-    this.isReady = this.#isListening = false;
+    this.isReady = this.isIncomplete = this.#isListening = false;
   }
 
   /** Closes it, and forgets all that belongs to what it showed. */
@@ -150,6 +153,8 @@ export class Frame {
     if (source !== this.iframe?.contentWindow || origin !== this.#origin) return;
     if (message?.ns !== NAMESPACE || message.v !== VERSION || typeof message.type !== "string") return;
     if (message.type === "ready") this.isReady = true;
+    // From web/site/recovery.js. The app's own messages are counted from 1.
+    if (message.type === "error" && message.place === "load" && message.id === 0) this.isIncomplete = true;
     if (message.type === "ready" || message.fatal) {
       this.#isListening = true;
       this.sendLook(this.#holder.look());

@@ -9,6 +9,8 @@ const UTF_16_MARKS = new Map([[0xfffe, "utf-16le"], [0xfeff, "utf-16be"]]);
 
 /** Its message tells the author what to do. */
 export class ScriptError extends Error {}
+/** The file may be there at the next try. */
+export class DownloadError extends ScriptError {}
 
 /** @param {Element} element */
 const scriptChild = (element) => element.querySelector(':scope > script[type="text/plain" i]');
@@ -45,7 +47,7 @@ export async function fetchScript(file, signal) {
     const advice = location.protocol === "file:"
       ? "Open this page from a web server"
       : "Check the connection, and that this page's content security policy lets it fetch the file";
-    throw new ScriptError(`${subject} couldn't be loaded. ${advice}, ` +
+    throw new DownloadError(`${subject} couldn't be loaded. ${advice}, ` +
       'or put the script inside the element, in <script type="text/plain">.');
   }
 }

@@ -16,6 +16,7 @@ import { Viewport } from "./viewport.js";
 
 /** These can change without starting the figure again. */
 const LIVE_ATTRIBUTES = ["caption", "loop", "label", "height"];
+const NOT_LOADED = "This figure couldn’t be loaded. Press Play to try again.";
 
 export class Figure {
   #element;
@@ -39,6 +40,10 @@ export class Figure {
   #about = /** @type {Fields | undefined} */ (undefined);
   /** @type {string | undefined} */
   #refusal;
+  /** A frame whose own page didn't arrive has no way of saying so. */
+  #onOnline = () => {
+    if (this.#frame.isOpen && (this.#frame.isIncomplete || !this.#playback.state?.drawn)) this.#loadAgain();
+  };
 
   /**
    * @param {HTMLElement} element
@@ -71,6 +76,7 @@ export class Figure {
     adoptStyles(this.#shadow);
     this.#shadow.replaceChildren(this.#box);
     this.#viewport.watch();
+    addEventListener("online", this.#onOnline);
     this.followTheme();
     this.#render();
     if (!hasAllChildren(this.#element)) documentParsed().then(() => this.#render());
@@ -81,6 +87,7 @@ export class Figure {
     this.#isConnected = false;
     if (this.#isReplaced) this.#restart();
     this.#viewport.unwatch();
+    removeEventListener("online", this.#onOnline);
     this.#release();
     this.#shadow.replaceChildren();
     this.#shadow.adoptedStyleSheets = [];
@@ -97,6 +104,7 @@ export class Figure {
    * @param {Fields} fields
    */
   command(type, fields = {}) {
+    if (this.#frame.isIncomplete && type !== "pause") this.#loadAgain();
     this.#refusal = undefined;
     this.#isReplaced ||= type === "load";
     this.#playback.commanded(type, fields);
@@ -134,6 +142,11 @@ export class Figure {
     this.#about = this.#refusal = undefined;
     this.#isReplaced = false;
     if (wasOpen && this.#isConnected) this.#frame.open();
+  }
+
+  #loadAgain() {
+    this.#release();
+    this.#frame.open();
   }
 
   #loadOrRelease() {
@@ -178,7 +191,7 @@ export class Figure {
       this.#playback.receive(/** @type {Message & State} */ (message));
     } else if (message.type === "error" && message.fatal) {
       this.#hasFailed = true;
-    } else if (message.type === "error" && /^(do|play|seek|load$)/.test(message.place)) {
+    } else if (message.type === "error" && /^(do|play|seek)/.test(message.place)) {
       this.#refusal = String(message.message).replace(/`([^`]*)`/g, "“$1”");
     }
     this.#render();
@@ -193,8 +206,15 @@ export class Figure {
     setText(this.#description, still?.alt ?? "");
     this.#box.classList.toggle("has-still", still !== null);
     this.#renderPicture(name);
-    const [caption, link] = [this.#caption(), this.#link()];
-    this.#row.show({ state, action, caption, refusal: this.#refusal, link, isDisabled: this.#hasFailed });
+    const { isIncomplete } = this.#frame;
+    this.#row.show({
+      state,
+      action: isIncomplete ? "play" : action,
+      caption: this.#caption(),
+      refusal: isIncomplete ? NOT_LOADED : this.#refusal,
+      link: this.#link(),
+      isDisabled: this.#hasFailed && !isIncomplete,
+    });
   }
 
   /** @param {string} name */

@@ -29,6 +29,8 @@ export class Row {
   #link = create("a", { target: "_blank", rel: "noopener", title: OPEN, "aria-label": OPEN }, createIcon(ICONS.open));
   /** @type {RowContent["action"]} */
   #action = "play";
+  /** The width at which it last kept its height. */
+  #widthPx = 0;
 
   /** @param {(type: string, fields?: Fields) => void} command */
   constructor(command) {
@@ -36,10 +38,6 @@ export class Row {
     this.#button.addEventListener("click", () => command(this.#action === "pause" ? "pause" : "play"));
     // Slides would take the space bar for themselves.
     this.#button.addEventListener("keydown", (event) => event.key === " " && event.stopPropagation());
-    this.#caption.addEventListener("pointermove", () => {
-      const isCutShort = this.#caption.scrollHeight > this.#caption.clientHeight + 2;
-      this.#caption.title = isCutShort ? this.#caption.textContent : "";
-    });
     const parts = [this.#button, this.#slider.element, this.#caption, this.#link, this.#status];
     this.element = create("div", { class: "row" }, ...parts);
   }
@@ -52,7 +50,7 @@ export class Row {
     setAttributes(this.#icon.children[0], { d: ICONS[action] });
     this.#slider.show(state, caption);
     this.#slider.element.style.visibility = state?.end === 0 ? "hidden" : "";
-    setText(this.#caption, refusal ?? caption);
+    this.#setCaption(refusal ?? caption);
     setText(this.#status, refusal ?? "");
     if (link) setAttributes(this.#link, { href: link });
     this.#link.hidden = !link;
@@ -60,5 +58,17 @@ export class Row {
 
   focus() {
     this.#button.focus({ preventScroll: true });
+  }
+
+  /**
+   * Keeps the height that a longer caption has needed, so that the picture doesn't change its size with each one.
+   * @param {string} text
+   */
+  #setCaption(text) {
+    if (text === this.#caption.textContent) return;
+    const { offsetWidth, offsetHeight, style } = this.element;
+    style.minHeight = offsetWidth === this.#widthPx ? `${offsetHeight}px` : "";
+    this.#widthPx = offsetWidth;
+    this.#caption.textContent = text;
   }
 }

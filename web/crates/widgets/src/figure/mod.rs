@@ -24,7 +24,7 @@ const ROW_PX: [u32; 2] = [60, 76];
 const HEIGHTS_PX: [&[u32]; 2] = [&[200, 240, 280, 320, 360, 400, 440], &[200, 240, 280, 320]];
 /// A figure grows with its column, up to this.
 const HEIGHT_PX_MAX: u32 = 640;
-const STILL_STYLE: &str = "width:100%;height:100%;object-fit:contain";
+const STILL_STYLE: &str = "width:100%;height:auto;max-height:100%;object-fit:contain";
 
 /// A name and a value that isn't escaped. A switch has no value.
 type Attribute = (&'static str, String);
@@ -83,8 +83,10 @@ impl FigureCode {
         attributes.extend(options.attributes());
         let [wide_px, narrow_px] =
             [0, 1].map(|size| still::height_px(&figure, WIDTHS_PX[size], HEIGHTS_PX[size], options));
+        // A `min-height` would give it a least width too, which a flex or a grid layout then overflows for.
         let style = format!(
-            "display:block;width:100%;aspect-ratio:{}/{};min-height:{}px;max-height:{HEIGHT_PX_MAX}px",
+            "display:grid;grid-template:minmax(var(--kafka-lab-min-height),1fr)/minmax(0,1fr);width:100%;min-width:0;\
+             aspect-ratio:{}/{};--kafka-lab-min-height:{}px;max-height:{HEIGHT_PX_MAX}px",
             WIDTHS_PX[0],
             wide_px + ROW_PX[0],
             narrow_px + ROW_PX[1],
@@ -100,14 +102,15 @@ impl FigureCode {
     }
 
     /// All that an author pastes. It has its own size, because their page has no style sheet of ours. Markdown only
-    /// leaves it whole inside a known block, and without blank lines.
+    /// leaves it whole inside a known block, and without blank lines. The script isn't deferred, because it also
+    /// sizes the figures that they write by hand.
     #[must_use]
     pub fn html(&self, root: &str, still_address: &str) -> String {
         let (mut own, mut image) = (self.attributes.clone(), self.still.attributes(still_address));
         own.push(("style", self.style.clone()));
         image.insert(0, ("style", STILL_STYLE.to_owned()));
         let element = self.markup(root, &own, &image);
-        format!("<script src=\"{}embed.js\" defer></script>\n<div>{element}</div>", escape(root))
+        format!("<script src=\"{}embed.js\"></script>\n<div>{element}</div>", escape(root))
     }
 
     fn markup(&self, root: &str, own: &[Attribute], image: &[Attribute]) -> String {

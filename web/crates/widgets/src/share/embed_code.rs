@@ -64,7 +64,7 @@ impl EmbedCode {
             self.spec.attributes().iter().map(|(name, value)| format!(" {name}=\"{}\"", escape(value))).collect();
         let (root, page) = (escape(&self.root), escape(&self.page.to_string()));
         format!(
-            "<script src=\"{root}embed.js\" defer></script>\n\
+            "<script src=\"{root}embed.js\"></script>\n\
              <kafka-lab{attributes}><a href=\"{root}{page}\">{title}</a></kafka-lab>"
         )
     }
