@@ -4,8 +4,7 @@ use std::sync::Arc;
 
 use kafka_lab_analysis::cast::Cast;
 use kafka_lab_content::picture::cluster_entities;
-use kafka_lab_model::ids::Endpoint;
-use kafka_lab_model::ids::Tick;
+use kafka_lab_model::ids::{Endpoint, PartitionId, Tick};
 use kafka_lab_picture::cluster::{ClusterFrame, ClusterState, Entity, Lesson, Note};
 use kafka_lab_picture::fold::FoldedRun;
 use kafka_lab_picture::frame::{TapeId, Terms};
@@ -39,8 +38,9 @@ pub fn lesson_frame(
     }
     let subjects =
         picture.subjects.iter().filter_map(|name| cluster_entities(name, folded.run().end())).flatten().collect();
-    frame.adapt_to(Lesson { terms, subjects, mentions: picture.mentions() });
-    label(&mut frame, &picture.cast.for_run(folded.run()), picture.marks_at(moment));
+    let cast = picture.cast.for_run(folded.run());
+    frame.adapt_to(Lesson { terms, subjects, mentions: picture.mentions(), cast: cast.clone() });
+    label(&mut frame, &cast, picture.marks_at(moment));
     frame
 }
 
@@ -49,13 +49,19 @@ fn label(frame: &mut ClusterFrame, cast: &Cast, marks: &[(Endpoint, String)]) {
     let members =
         groups.iter_mut().flat_map(|it| it.node.iter_mut().chain(it.members.iter_mut().map(|it| &mut it.node)));
     let others = brokers.iter_mut().map(|it| &mut it.node).chain(producers.iter_mut().map(|it| &mut it.node));
+    let is_renamed = |partition: &PartitionId| cast.label_of(partition.topic.as_str()).is_some();
     for node in members.chain(others).chain(controllers) {
         let own = marks.iter().filter(|(client, _)| node.entity == (*client).into());
         node.notes.splice(..0, Vec::from_iter(own.map(|(_, harm)| Note::Finding(harm.clone()))));
         node.name = cast.name(&node.name);
         for note in &mut node.notes {
-            if let Note::Unreachable(peers) = note {
-                peers.iter_mut().for_each(|peer| *peer = cast.name(peer));
+            match note {
+                Note::Unreachable(peers) => peers.iter_mut().for_each(|peer| *peer = cast.name(peer)),
+                Note::WritesTo(topic) => *topic = cast.name(topic),
+                Note::Assigned(partitions) if partitions.iter().any(is_renamed) => {
+                    *note = Note::Detail(cast.label(&note));
+                }
+                _ => {}
             }
         }
     }

@@ -2,7 +2,9 @@
 
 use super::caption::IMBALANCE;
 use super::{ClusterFrame, ClusterState, Entity, LagCounter, Node, Note, ReplicaRole};
+use crate::cast::Cast;
 use crate::frame::{Term, Terms};
+use crate::ids::TopicName;
 use crate::mentions::Mentions;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -11,12 +13,13 @@ pub struct Lesson {
     /// Empty if it is about the whole cluster.
     pub subjects: Vec<Entity>,
     pub mentions: Mentions,
+    pub cast: Cast,
 }
 
 impl Lesson {
     #[must_use]
     pub fn new(terms: Terms, subjects: Vec<Entity>) -> Self {
-        Lesson { terms, subjects, mentions: Mentions::default() }
+        Lesson { terms, subjects, mentions: Mentions::default(), cast: Cast::default() }
     }
 
     /// Whether it is the subject, or the caption or the question names it.
@@ -30,6 +33,20 @@ impl ClusterState {
     #[must_use]
     pub fn shows(&self, term: Term) -> bool {
         self.lesson.as_ref().is_none_or(|lesson| lesson.terms.contains(term))
+    }
+
+    /// A text with the lesson's labels.
+    #[must_use]
+    pub fn label(&self, text: String) -> String {
+        match &self.lesson {
+            Some(lesson) => lesson.cast.label(text),
+            None => text,
+        }
+    }
+
+    #[must_use]
+    pub fn topic_name<'a>(&'a self, topic: &'a TopicName) -> &'a str {
+        self.lesson.as_ref().and_then(|lesson| lesson.cast.label_of(topic.as_str())).unwrap_or(topic.as_str())
     }
 }
 

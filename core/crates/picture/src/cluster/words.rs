@@ -378,6 +378,6 @@ impl ClusterFrame {
             lines.extend(group.node.iter().map(|node| with_backlog(node, &group.lag)));
             lines.extend(group.members.iter().map(client));
         }
-        lines.join("\n")
+        self.state.label(lines.join("\n"))
     }
 }

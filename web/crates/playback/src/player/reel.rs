@@ -59,6 +59,8 @@ impl Source {
         self.with_world(moment, |world| {
             let mut frame = picture.base_frame(world, unfolded);
             frame.keep_to(terms);
+            // The course's keys and values are chosen to fit, but an author's aren't.
+            frame.picture.fits_records |= picture.is_recorded;
             if let Some(illustrate) = illustrate {
                 let moment = moment.0.min(self.run.len());
                 let step_start = picture.step_start.min(moment);

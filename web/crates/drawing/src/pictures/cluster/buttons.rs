@@ -30,7 +30,7 @@ pub(super) fn buttons(state: &ClusterState, layout: &Layout) -> Vec<Button> {
         }
         for (row, tile) in broker.replicas.iter().zip(&card.tiles) {
             let leads = row.role == ReplicaRole::Leader;
-            add(Entity::Partition(row.partition), row.full_name(), row.status(node), tile.bounds, leads);
+            add(Entity::Partition(row.partition), state.label(row.full_name()), row.status(node), tile.bounds, leads);
         }
     }
     buttons.extend(layout.placed_pins().filter_map(|(pin, bounds)| {

@@ -297,6 +297,7 @@ impl Layout {
                 self.own_rulers = None;
             }
         }
+        self.widen_cells(frame, first);
         self.scroll(frame, view, first);
         if are_files {
             for tape in &frame.tapes {

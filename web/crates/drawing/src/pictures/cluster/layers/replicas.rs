@@ -32,7 +32,7 @@ pub(super) fn rows(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
                 shapes.extend((offset % step == 0).then(|| log::offset(key, at + card.origin(), offset.to_string())));
             }
             let shape = records(
-                chip(shape, row, tile),
+                chip(shape, row, tile, state),
                 row,
                 tile,
                 !is_down && state.shows(Term::Committed),
@@ -44,11 +44,11 @@ pub(super) fn rows(state: &ClusterState, layout: &Layout) -> Vec<Shape> {
     shapes
 }
 
-fn chip(mut shape: Shape, row: &ReplicaRow, tile: &Tile) -> Shape {
+fn chip(mut shape: Shape, row: &ReplicaRow, tile: &Tile, state: &ClusterState) -> Shape {
     let mut name = row.partition.index.to_string();
     if tile.has_full_name() {
         let room = tile.chip.width - 10.0 - width_px(&name, TextStyle::Small);
-        name = format!("{}-{name}", elide(row.partition.topic.as_str(), TextStyle::Small, room));
+        name = format!("{}-{name}", elide(state.topic_name(&row.partition.topic), TextStyle::Small, room));
     }
     if row.notes.contains(&Note::NewLeader) {
         shape = shape.rect(grow(tile.bounds, -0.5), 4.0, "cv-elected").rect(grow(tile.chip, 2.5), 5.0, "cv-halo");

@@ -53,8 +53,8 @@ impl Detail {
 
 /// The room for a topic's name in a broker of this width.
 pub(super) fn topic_px(state: &ClusterState, width: f64) -> f64 {
-    let topics = state.brokers.iter().flat_map(|broker| &broker.replicas).map(|row| row.partition.topic);
-    let longest = topics.map(|topic| width_px(topic.as_str(), TextStyle::Small)).fold(0.0, f64::max);
+    let topics = state.brokers.iter().flat_map(|broker| &broker.replicas).map(|row| &row.partition.topic);
+    let longest = topics.map(|topic| width_px(state.topic_name(topic), TextStyle::Small)).fold(0.0, f64::max);
     (longest + 0.5).min(width / 4.5).ceil()
 }
 
@@ -171,14 +171,14 @@ impl Card {
         card
     }
 
-    pub(super) fn with_replicas(mut self, replicas: &[ReplicaRow], detail: Detail) -> Card {
+    pub(super) fn with_replicas(mut self, state: &ClusterState, replicas: &[ReplicaRow], detail: Detail) -> Card {
         self.tiles.reserve(replicas.len());
         match detail {
             Detail::Rows { columns, height, chip_px, note_px } => {
                 self.add_rows(replicas, columns, height, chip_px, note_px)
             }
             Detail::Chips { cells, topic_px } => {
-                self.add_chips(replicas, point(0.0, self.button.height + 2.0), cells, topic_px)
+                self.add_chips(state, replicas, point(0.0, self.button.height + 2.0), cells, topic_px)
             }
         }
         self.bounds.height = self.tiles.last().map_or(self.button.height, |tile| tile.bounds.bottom() + 4.0);
@@ -199,7 +199,14 @@ impl Card {
     }
 
     /// The body starts at `corner`.
-    pub(super) fn add_chips(&mut self, replicas: &[ReplicaRow], corner: Point, cells: u8, topic_px: f64) {
+    pub(super) fn add_chips(
+        &mut self,
+        state: &ClusterState,
+        replicas: &[ReplicaRow],
+        corner: Point,
+        cells: u8,
+        topic_px: f64,
+    ) {
         let pitch = if cells > 3 { 13.0 } else { 11.0 };
         let width = CHIP_PX + if cells == 0 { 0.0 } else { 6.0 + f64::from(cells) * pitch };
         let (indent, step, end) = (topic_px + 6.0, width + 3.0, self.bounds.width - 4.0);
@@ -209,7 +216,7 @@ impl Card {
             if x > corner.x && x + PADDING + indent + rows.len() as f64 * step > end {
                 (x, y) = (corner.x, y + ROW_PX);
             }
-            let topic = elide(rows[0].partition.topic.as_str(), TextStyle::Small, topic_px);
+            let topic = elide(state.topic_name(&rows[0].partition.topic), TextStyle::Small, topic_px);
             self.lines.push(label(x + PADDING, y + 16.0, topic, "quiet"));
             x += PADDING + indent;
             for row in rows {

@@ -301,7 +301,9 @@ impl Layout {
             stack(
                 state,
                 CARD_GAP,
-                cards.map(|(it, broker)| it.clone().with_replicas(&broker.replicas, detail).with_pins(&self.pins)),
+                cards.map(|(it, broker)| {
+                    it.clone().with_replicas(state, &broker.replicas, detail).with_pins(&self.pins)
+                }),
             )
         });
         let bars = [22.0, 14.0, 8.0, 4.0].into_iter().filter(|_| is_large || !is_complete);

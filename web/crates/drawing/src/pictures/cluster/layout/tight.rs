@@ -47,7 +47,7 @@ impl Layout {
         let rows = |(body, folds): (Body, bool)| {
             let cards = state.brokers.iter().map(|broker| match folds && is_idle(broker, lesson) {
                 true => Card { is_folded: true, ..chip(&broker.node, String::new(), width) },
-                false => row(broker, width).with_body(broker, body, topic_px, state.shows(Term::Leader)),
+                false => row(broker, width).with_body(state, broker, body, topic_px),
             });
             stack(state, CARD_GAP, cards)
         };
@@ -110,7 +110,7 @@ fn is_idle(broker: &BrokerBox, lesson: &Lesson) -> bool {
     !lesson.subjects.is_empty()
         && !lesson.is_about(broker.node.entity, &broker.node.name)
         && alerts(&broker.node).is_empty()
-        && !replicas.any(|row| lesson.is_about(Entity::Partition(row.partition), &row.partition.to_string()))
+        && !replicas.any(|row| lesson.is_about(Entity::Partition(row.partition), &lesson.cast.label(row.partition)))
 }
 
 /// What is wrong with it.
@@ -169,13 +169,15 @@ fn column_width(row_width: f64, columns: u8) -> f64 {
 }
 
 impl Card {
-    fn with_body(mut self, broker: &BrokerBox, body: Body, topic_px: f64, has_notes: bool) -> Card {
+    fn with_body(mut self, state: &ClusterState, broker: &BrokerBox, body: Body, topic_px: f64) -> Card {
         match body {
-            Body::Numbered { cells } => self.add_chips(&broker.replicas, point(ROW_BAND - INSET, 2.0), cells, topic_px),
+            Body::Numbered { cells } => {
+                self.add_chips(state, &broker.replicas, point(ROW_BAND - INSET, 2.0), cells, topic_px)
+            }
             Body::Grid { columns, height } => {
                 let (width, name_px) = (column_width(self.bounds.width, columns), name_px(topic_px));
                 let room = width - name_px - 5.0;
-                let note_px = Some(NOTE_PX).filter(|px| has_notes && room - px >= RECORDS_PX_MIN);
+                let note_px = Some(NOTE_PX).filter(|px| state.shows(Term::Leader) && room - px >= RECORDS_PX_MIN);
                 let pitch = ((room - note_px.unwrap_or(0.0)) / CELLS).floor().clamp(PITCH_MIN, height - 6.0);
                 for (index, replica) in (0_u16..).zip(&broker.replicas) {
                     let [line, column] = [index / u16::from(columns), index % u16::from(columns)].map(f64::from);

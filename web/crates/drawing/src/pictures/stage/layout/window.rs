@@ -7,6 +7,7 @@ use kafka_lab_picture::frame::picture::Annotation;
 use kafka_lab_picture::frame::{Frame, Tape};
 
 use super::{Detail, Layout, View, drawn_end};
+use crate::kit::record::TWO_LINES;
 use crate::paint::shape::TextStyle;
 use crate::paint::text::width_px;
 use crate::pictures::stage::layers::marks;
@@ -22,6 +23,10 @@ const COLUMNS_MIN: i64 = 6;
 const FLOW_COLUMNS_MIN: u32 = 4;
 /// The narrowest record that holds a key of three letters.
 const CELL_MIN_PX: f64 = 26.0;
+/// A record doesn't grow beyond this for its value.
+const CELL_MAX_PX: f64 = 160.0;
+/// Records widen for their values as long as this many are in view, in a roomy picture and in a compact one.
+const WIDE_COLUMNS_MIN: [i64; 2] = [8, 4];
 
 /// The offsets that a step points at, and those of its readers.
 fn marked_offsets<'a>(frame: &'a Frame, tape: &'a Tape) -> impl Iterator<Item = Range<Offset>> + 'a {
@@ -94,6 +99,25 @@ impl Layout {
         }
         let width = widest - self.fit.reserve("narrowing".into(), widest - width);
         (self.origin, self.metrics.cell_width, self.metrics.pitch) = (origin, width, width + gap);
+    }
+
+    /// Widens records to their longest value, if the frame asks for it and as far as there is room.
+    pub(super) fn widen_cells(&mut self, frame: &Frame, first: Offset) {
+        const PADDING: f64 = 4.0;
+        if !frame.picture.fits_records || self.flow.is_some() || self.metrics.cell_height < TWO_LINES {
+            return;
+        }
+        let cells = frame.tapes.iter().filter(|tape| !marks::is_kafkas_own(tape)).flat_map(|tape| &tape.cells);
+        let values = cells.filter_map(|cell| cell.value.as_deref());
+        let needed = values.map(|value| width_px(value, TextStyle::SmallBold).ceil() + PADDING).fold(0.0, f64::max);
+        let [roomy, compact] = WIDE_COLUMNS_MIN;
+        let columns = (self.live_end.0 - first.0).clamp(1, self.metrics.pick(roomy, compact));
+        let gap = self.metrics.pitch - self.metrics.cell_width;
+        let room = (self.width_px - self.tail_px(frame) - self.metrics.tape_x) / columns as f64 - gap;
+        let width = needed.min(room.floor()).min(CELL_MAX_PX);
+        if width > self.metrics.cell_width {
+            (self.metrics.cell_width, self.metrics.pitch) = (width, width + gap);
+        }
     }
 
     /// Makes records so wide that a whole number of them fills the window, and at least this many.
