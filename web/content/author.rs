@@ -166,3 +166,10 @@ pub(super) fn line(number: usize) -> String {
 fn plural(count: usize, noun: &str) -> String {
     format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }
+
+pub(super) fn stale_start(challenge: &str) -> String {
+    format!(
+        "\u{201c}{challenge}\u{201d} still starts with the commands of the step that you removed. To change that, open \
+         it and edit \u{201c}{STARTING_POINT}\u{201d}."
+    )
+}

@@ -65,7 +65,8 @@ export function rules({ items, completion }) {
     part: "Your code counts once it survives the attack. Try as often as you like, but if you reveal the solution "
       + "first, that exercise scores nothing.",
     challenge: "A challenge counts once you reach its goal yourself. Try as often as you like.",
-    brief: "A design earns points for each promise that it keeps. Your best result counts.",
+    brief: "A design earns points for each promise that it keeps. If its brief has a surprise, the points from before "
+      + "and after that add up, so the first round alone earns only part of the credit. Your best result counts.",
     drill: "A drill counts once your fix passes. Hints are free, and you can start again.",
   };
   const weights = items.length > 1 ? ` The ${items.length} items count equally, in any order.` : "";

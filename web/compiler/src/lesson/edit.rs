@@ -193,9 +193,15 @@ impl Document {
         let table = format!("[[challenge]]\nid = \"{number}\"\ngoal = []\nsolution = {}", quote(solution));
         self.set_file(PRACTICE, &format!("{}\n\n{table}", self.file(PRACTICE)));
         self.set_section(PRACTICE_PROSE, &id, &Prose::new(&id, &format!("Challenge {number}")).to_markdown());
-        let commands = self.script().lines().filter(|line| !line.is_empty() && !line.starts_with("mark "));
-        self.set_file(&format!("{id}.lab"), &commands.collect::<Vec<_>>().join("\n"));
+        self.set_file(&format!("{id}.lab"), &self.commands());
         id
+    }
+
+    /// The script without its marks, which is where a new challenge starts.
+    #[must_use]
+    pub fn commands(&self) -> String {
+        let commands = self.script().lines().filter(|line| !line.is_empty() && !line.starts_with("mark "));
+        commands.collect::<Vec<_>>().join("\n")
     }
 
     pub fn update_challenge(&mut self, id: &str, change: &dyn Fn(&mut Challenge)) {

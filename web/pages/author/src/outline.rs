@@ -1,6 +1,6 @@
 //! The lesson as forms: its title, its setup, and a list of steps and challenges, one of which is open.
 
-use kafka_lab_content::lesson::{Document, EXAMPLE};
+use kafka_lab_content::lesson::{Document, EXAMPLE, Problem};
 use leptos::prelude::*;
 
 use super::challenge::challenge_form;
@@ -27,6 +27,15 @@ fn entries(lesson: &Document) -> Vec<Entry> {
     let entries = steps.chain(challenges).map(|(prose, tag)| Entry { id: prose.id, title: prose.title, tag });
     // The compiler reports a repeated id, but until then the list's keys must be unique.
     unique(entries, |one, other| one.id == other.id)
+}
+
+/// A challenge starts from its own copy of the steps' commands, which keeps those that the lesson has just lost.
+fn stale_starts(before: &Document, after: &Document) -> Vec<Problem> {
+    let Some(lost) = before.commands().strip_prefix(&after.commands()).map(|lost| lost.trim().to_owned()) else {
+        return Vec::new();
+    };
+    let stale = after.challenges().into_iter().filter(|it| !lost.is_empty() && it.script.contains(&lost));
+    stale.map(|challenge| Problem { line: None, message: words::stale_start(&challenge.prose.title) }).collect()
 }
 
 pub(super) fn how_to() -> AnyView {
@@ -81,7 +90,9 @@ fn item(editor: Editor, entries: Memo<Vec<Entry>>, first: Entry) -> AnyView {
     let remove_label = if is_challenge { words::REMOVE_CHALLENGE } else { words::REMOVE_STEP };
     let remove = move || {
         let remove = if is_challenge { Document::remove_challenge } else { Document::remove_step };
+        let before = editor.document.get_untracked();
         editor.edit(&|lesson| remove(lesson, &id.get_value()));
+        editor.warnings.write().extend(stale_starts(&before, &editor.document.read_untracked()));
         catch_focus(".author-outline");
     };
     view! {
