@@ -1,8 +1,5 @@
 //! What a frame says of itself.
 
-pub(super) const HEADING: &str = "There is nothing to show at this address";
-pub(super) const WANTED: &str = "The embedding page asked for ";
-pub(super) const EXPECTED: &str = "These are available:";
 pub(super) const ENGLISH_ONLY: (&str, &str) =
     ("The embedding page asked for the language \u{201c}", "\u{201d}. The lab is only available in English.");
 pub(super) const STEPS: &str = "Steps";
@@ -12,6 +9,9 @@ pub(super) const NO_FIGURE: &str = "A figure shows one step of a lesson, or your
 pub(super) const DAMAGED_RUN: &str = "This run is damaged, or compares two runs. Copy it again, or use `script`.";
 /// Who an author's commands are for, in a caption that has nothing else to say.
 pub(super) const OWNER: &str = "the cluster";
+
+/// Its name as an xAPI activity.
+pub(super) const TOY: &str = "The opening toy";
 
 pub(super) const BRING_IN: &str = "Bring it in";
 pub(super) const LEAVE_OUT: &str = "No, thanks";

@@ -37,7 +37,7 @@ impl FigureError {
     }
 
     /// For a value that names nothing.
-    fn unknown(attribute: &'static str, found: &str, known: impl IntoIterator<Item = String>) -> Self {
+    pub fn unknown(attribute: &'static str, found: &str, known: impl IntoIterator<Item = String>) -> Self {
         let known = known.into_iter().collect::<Vec<_>>().join(", ");
         let advice =
             if known.is_empty() { "There are none.".to_owned() } else { format!("Use one of these: {known}.") };

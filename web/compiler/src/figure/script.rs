@@ -35,7 +35,22 @@ pub fn play_script(text: &str) -> Result<Arc<Run>, FigureError> {
             let written = text.lines().nth(number.saturating_sub(1)).unwrap_or_default();
             (number as u32, written.trim().chars().take(200).collect())
         });
-        FigureError { attribute: "script", line, message: for_figure(&message) }
+        let hint = line.as_ref().and_then(|(_, written): &(u32, String)| quoting_hint(written, &message));
+        FigureError { attribute: "script", line, message: hint.unwrap_or_else(|| for_figure(&message)) }
+    })
+}
+
+/// What to write instead, if `message` is about the second word of a key or a value without quotes.
+fn quoting_hint(line: &str, message: &str) -> Option<String> {
+    ["key", "value"].into_iter().find_map(|option| {
+        let (_, rest) = line.split_once(&format!(" {option}="))?;
+        let mut words = rest.split_whitespace();
+        let first = words.next().filter(|word| !word.starts_with('"'))?;
+        let more: Vec<&str> = words.take_while(|word| !word.contains('=') && !word.starts_with('#')).collect();
+        if !message.contains(&format!("`{}`", more.first()?)) {
+            return None;
+        }
+        Some(format!("A {option} with a space in it needs quotes. Write `{option}=\"{first} {}\"`.", more.join(" ")))
     })
 }
 
@@ -54,7 +69,10 @@ pub fn read_commands(text: &str, run: &Run, moment: usize, cast: &Cast) -> Resul
         let lines: Vec<String> = split_commands(text).into_iter().map(line).collect();
         let parsed = script.parse_insertion(world.names(), &lines.join("\n"));
         match parsed.problems.iter().find(|problem| !problem.is_warning()) {
-            Some(problem) => Err(Problem::in_script(&problem.to_string()).message),
+            Some(problem) => {
+                let message = Problem::in_script(&problem.to_string()).message;
+                Err(lines.iter().find_map(|line| quoting_hint(line, &message)).unwrap_or(message))
+            }
             None => Ok(parsed.script),
         }
     };
@@ -71,9 +89,15 @@ pub fn read_commands(text: &str, run: &Run, moment: usize, cast: &Cast) -> Resul
         _ => None,
     });
     match refusal {
-        Some(refusal) => Err(cast.caption(describe_refusal(&world, &commands, refusal))),
+        Some(refusal) => Err(cast.caption(for_reader(&describe_refusal(&world, &commands, refusal)))),
         None => Ok(commands),
     }
+}
+
+/// Leaves out the advice on what to type, which someone who follows a link can't take.
+fn for_reader(refusal: &str) -> String {
+    let reason = refusal.split_once("; ").filter(|(_, advice)| advice.contains('`')).map_or(refusal, |it| it.0);
+    format!("Nothing happened: {}.", reason.trim_end_matches('.'))
 }
 
 /// At new lines, and at semicolons outside quotes.

@@ -14,11 +14,11 @@ use super::host::{Host, Sizing};
 use super::lesson::scene_view;
 use super::mistake::mistake_view;
 use super::options::{Options, Panels};
-use super::problem::{Expected, Problem, Wrong};
+use super::problem::{Problem, Wrong};
 use super::received::Value;
 use super::report::Ready;
 use super::scenario::{Scenario, Source, standalone_run};
-use super::session::Session;
+use super::session::{Session, is_lesson};
 use super::{drill, input, words};
 use page_day::OpeningDayPage;
 use page_incidents::IncidentsPage;
@@ -31,7 +31,7 @@ use web_platform::course::words::OPENING_DAY;
 use web_platform::links::Frame;
 use web_platform::progress::Progress;
 use web_platform::query::OPENER;
-use web_platform::route::{EmbedTarget, Query, Route};
+use web_platform::route::{EmbedTarget, Query, Route, parse_query};
 use web_platform::storage::Keep;
 use web_widgets::storage_notice::StorageNotice;
 
@@ -58,9 +58,6 @@ enum View {
     Checker,
     Segments,
     OpeningDay,
-    Nowhere {
-        wanted: String,
-    },
 }
 
 /// The frame's page, which listens to the page around it. `content` is the element that is as high as all of it.
@@ -129,13 +126,24 @@ fn restore(session: Session, attempt: &str) {
 fn options_of(route: &Route) -> (Options, Vec<Problem>) {
     match route {
         Route::Embed { query, .. } => Options::of(query),
+        // The box that names the mistake has the host's look too.
+        Route::Unknown { wanted } => Options::of(&parse_query(wanted.split_once('?').unwrap_or_default().1)),
         _ => (Options::default(), Vec::new()),
     }
 }
 
+/// For an address that names no scene.
+fn unknown_scene(route: &Route, is_figure: bool) -> FigureError {
+    let address = route.to_string();
+    let path = address.split('?').next().unwrap_or_default();
+    let wanted = path.strip_prefix("#/embed/v1/").unwrap_or(path);
+    let known = EmbedTarget::all().filter(|target| !is_figure || is_lesson(*target));
+    FigureError::unknown("scene", wanted, known.map(|target| target.to_string()))
+}
+
 impl View {
     fn of(route: &Route, options: &Options) -> View {
-        let Route::Embed { target, query } = route else { return View::Nowhere { wanted: route.to_string() } };
+        let Route::Embed { target, query } = route else { return View::Mistake(unknown_scene(route, options.figure)) };
         if query.get(VISIT).is_some() {
             return View::Visit;
         }
@@ -148,12 +156,11 @@ impl View {
         {
             return View::Scenario(Source::Link(Box::new(shared)), options.staging.clone());
         }
-        let is_lesson = matches!(target, EmbedTarget::Scene(scene) if *scene != SceneId::CANVAS);
         match *target {
             EmbedTarget::Sandbox if options.figure && options.run.is_some() => {
                 View::Mistake(FigureError::new("run", words::DAMAGED_RUN))
             }
-            _ if options.figure && !is_lesson => View::Mistake(FigureError::new("scene", words::NO_FIGURE)),
+            _ if options.figure && !is_lesson(*target) => View::Mistake(FigureError::new("scene", words::NO_FIGURE)),
             EmbedTarget::Scene(SceneId::CANVAS) => View::Canvas,
             EmbedTarget::Scene(scene) => {
                 let single = options.beat.clone().filter(|beat| options.only || beat == OPENER);
@@ -243,7 +250,6 @@ impl View {
                     view! { <OpeningDayPage query=Query::default()/> }.into_any(),
                 )
             }
-            View::Nowhere { wanted } => view! { <Nowhere host=session.host wanted/> }.into_any(),
         }
     }
 }
@@ -283,21 +289,4 @@ fn EnglishOnly(options: Memo<Options>) -> impl IntoView {
         Some(view! { <p class="note embed-note">{format!("{before}{tag}{after}")}</p> })
     };
     view! { {move || note()} }
-}
-
-/// The page for an address that shows no scene: what was asked for, what could be.
-#[component]
-fn Nowhere(host: Host, wanted: String) -> impl IntoView {
-    let stages = EmbedTarget::all().map(|target| Route::Embed { target, query: Query::default() }.to_string());
-    let stages: Vec<String> = stages.collect();
-    let links = stages.iter().map(|stage| view! { <li><a href=stage.clone()>{stage.clone()}</a></li> }).collect_view();
-    host.report_fatal(&Problem::value("address", wanted.clone(), Expected::Either(stages)));
-    view! {
-        <div class="page">
-            <h1>{words::HEADING}</h1>
-            <p>{words::WANTED} <code translate="no" class="wanted">{wanted}</code> "."</p>
-            <p>{words::EXPECTED}</p>
-            <ul>{links}</ul>
-        </div>
-    }
 }

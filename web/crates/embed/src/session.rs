@@ -373,7 +373,7 @@ impl Session {
     }
 }
 
-fn is_lesson(target: EmbedTarget) -> bool {
+pub(super) fn is_lesson(target: EmbedTarget) -> bool {
     matches!(target, EmbedTarget::Scene(scene) if scene != SceneId::CANVAS)
 }
 

@@ -23,6 +23,7 @@ pub struct Opener {
     /// `None` until the stage has started.
     pub goal: RwSignal<Option<GoalState>>,
     pub is_playing: RwSignal<bool>,
+    pub effort: StoredValue<Effort>,
     /// How often a demonstration has been asked for.
     demonstrations: RwSignal<u32>,
     /// How often the goal's card has been used to start over.
@@ -31,12 +32,31 @@ pub struct Opener {
     is_figure: bool,
 }
 
+/// Who has worked on the goal since the toy last started over.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Effort {
+    /// The reader's.
+    pub moves: usize,
+    pub is_demonstrated: bool,
+}
+
+impl Effort {
+    const DEMONSTRATION: Effort = Effort { moves: 0, is_demonstrated: true };
+}
+
 impl Opener {
     #[must_use]
     pub fn new(is_figure: bool) -> Opener {
         let is_playing = RwSignal::new(!is_figure && (IS_PRERENDER || wants_motion()));
         let (demonstrations, restarts) = (RwSignal::new(0), RwSignal::new(0));
-        Opener { goal: RwSignal::new(None), is_playing, demonstrations, restarts, is_figure }
+        Opener {
+            goal: RwSignal::new(None),
+            is_playing,
+            effort: StoredValue::default(),
+            demonstrations,
+            restarts,
+            is_figure,
+        }
     }
 
     pub fn stage(self, text: &OpenerText) -> AnyView {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use kafka_lab_play::toy::{ControlState, Detail, Game, Toy, ToyFrame};
 use leptos::prelude::*;
 
-use super::Opener;
+use super::{Effort, Opener};
 use web_platform::animation::use_animation_frames;
 use web_platform::signals::{on_change, set_if_changed};
 
@@ -32,11 +32,12 @@ impl Play {
         let game = Game::new(Arc::clone(toy));
         let (frame, controls) = (RwSignal::new(Arc::new(frame_of(&game, opener))), RwSignal::new(game.controls()));
         opener.goal.set(Some(game.goal()));
+        opener.effort.set_value(Effort::default());
         let play =
             Play { opener, clock_ms: RwSignal::new(game.clock_ms()), game: StoredValue::new(game), frame, controls };
         // A paused picture shows one instant.
         on_change(move || opener.is_playing.get(), move |_| play.redraw());
-        on_change(move || opener.demonstrations.get(), move |_| play.act(Game::demonstrate));
+        on_change(move || opener.demonstrations.get(), move |_| play.demonstrate());
         let redraw_ms = if toy.shows(Detail::Sweep) { SWEEP_REDRAW_MS } else { REDRAW_MS };
         let since_redraw_ms = StoredValue::new(0.0);
         use_animation_frames(Signal::derive(move || opener.is_playing.get() && is_on_screen.get()), move |ms| {
@@ -60,11 +61,18 @@ impl Play {
     /// A toy that was waiting plays on, so that the effect can be seen.
     pub(super) fn act(self, action: impl FnOnce(&mut Game)) {
         action(&mut self.game.write_value());
+        self.opener.effort.write_value().moves += 1;
         set_if_changed(self.opener.is_playing, true);
         self.redraw();
     }
 
+    fn demonstrate(self) {
+        self.act(Game::demonstrate);
+        self.opener.effort.set_value(Effort::DEMONSTRATION);
+    }
+
     pub(super) fn start_over(self) {
+        self.opener.effort.set_value(Effort::default());
         self.game.write_value().start_over();
         self.redraw();
     }

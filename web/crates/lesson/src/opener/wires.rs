@@ -4,8 +4,8 @@
 use kafka_lab_play::toy::{GoalState, Site};
 use leptos::prelude::*;
 
-use super::Opener;
 use super::controls::{Dial, dial};
+use super::{Effort, Opener};
 use web_drawing::caption::publish_caption;
 use web_drawing::pictures::integration::{Integration, integration_view};
 use web_platform::signals::on_change;
@@ -29,11 +29,13 @@ pub(super) fn stage(opener: Opener) -> AnyView {
         (count, false) => format!("{count}{}", words::WITHOUT_LOG),
     };
     publish_caption(caption);
-    Effect::new(move |_| {
+    Effect::new(move |before: Option<()>| {
         let (programs, connections) = (writers.get() + readers.get(), connections());
+        opener.effort.write_value().moves += usize::from(before.is_some());
         opener.goal.update(|state| *state = Some(goal(state.take(), programs, connections)));
     });
     let demonstrate = move |_| {
+        opener.effort.set_value(Effort::DEMONSTRATION);
         writers.set(MOST);
         readers.set(MOST);
         has_log.set(true);
