@@ -50,6 +50,15 @@ fn a_renamed_broker_has_its_name_in_every_step() {
 }
 
 #[test]
+fn a_renamed_topic_has_its_name_in_the_cluster_view() {
+    let mut options = with_names("rides=taxi trips");
+    options.staging.view = "cluster".into();
+    let still = FigureCode::new(&FigureSource::Script(SCRIPT.into()), &options).unwrap().still;
+    assert!(labels(&still.svg).contains(&"taxi trips-0"), "{:?}", labels(&still.svg));
+    assert!(!still.description.to_lowercase().contains("rides"), "{}", still.description);
+}
+
+#[test]
 fn a_scripts_still_has_its_replicas_and_the_styles_that_they_need() {
     let code = FigureCode::new(&FigureSource::Script(SCRIPT.into()), &FigureOptions::default()).unwrap();
     let (svg, labels) = (&code.still.svg, labels(&code.still.svg));

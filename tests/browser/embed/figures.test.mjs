@@ -6,7 +6,7 @@ import { test } from "node:test";
 
 import { closeClean, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
-import { call, lastMessage, messages, openHost } from "../support/embed.mjs";
+import { call, lastMessage, layoutShift, messages, openHost } from "../support/embed.mjs";
 import { scratchFolder } from "../support/scratch.mjs";
 
 const lab = await useLab();
@@ -56,11 +56,7 @@ test("a step plays to its end at one size, offers Replay, and leaves the wheel a
   const page = await openArticle(t, html);
   await button(page, "Replay").waitFor();
   assert.deepEqual(await page.locator("kafka-lab").evaluate((it) => [it.offsetWidth, it.offsetHeight]), [680, 400]);
-  const shifts = await page.evaluate(() => {
-    const observer = new PerformanceObserver(() => {});
-    observer.observe({ type: "layout-shift", buffered: true });
-    return observer.takeRecords().reduce((sum, shift) => sum + shift.value, 0);
-  });
+  const shifts = await layoutShift(page);
   assert.ok(shifts < 0.005, `the layout shifted by ${shifts}`);
   assert.deepEqual(new Set((await messages(page, "state")).map(({ beat }) => beat)), new Set(["pull"]));
   assert.ok(await page.getByRole("figure", { name: "Fetching" }).isVisible());
@@ -123,5 +119,24 @@ test("links and buttons in the prose drive a figure, whose names and captions st
   await stateIs(page, { fraction: 0 });
   await scrollTo(page, 0);
   await page.locator("iframe").waitFor({ state: "detached" });
+  await closeClean(page);
+});
+
+test("on a phone, figures fit a grid, and show an author's records and a long caption whole", async (t) => {
+  const caption = "The leader has the order, and both of its followers have fetched it. ".repeat(3).trim();
+  const script = CHILD.replace("key=zoë value=+50", "key=customer-1042 value=order_cancelled");
+  const html = `<kafka-lab figure caption="${caption}">${script}</kafka-lab>${GAP}
+    <section><kafka-lab figure></kafka-lab><kafka-lab figure height="300"></kafka-lab></section>`;
+  const style = "body, main { display: grid } section { display: grid; grid-template-columns: 1fr 1fr }";
+  const page = await openArticle(t, html, { style, width: 390, reducedMotion: true });
+  const frame = await frameOf(page);
+  const sizes = (all) => all.map((it) => [it.offsetWidth, it.offsetHeight]);
+  assert.deepEqual(await page.locator("kafka-lab").evaluateAll(sizes), [[374, 380], [187, 380], [187, 300]]);
+  for (const text of ["customer-1042", "order_cancelled"]) {
+    await frame.locator(".stage-svg text", { hasText: text }).first().waitFor();
+  }
+  const isWhole = (it) => it.scrollHeight === it.clientHeight
+    && it.getBoundingClientRect().bottom <= it.getRootNode().host.getBoundingClientRect().bottom;
+  assert.ok(await page.locator(".caption", { hasText: caption }).evaluate(isWhole));
   await closeClean(page);
 });

@@ -111,3 +111,22 @@ test("a brief has its own activity and score, and says “Sent.” only once the
   await lastMessage(page, "attempt", { score });
   await closeClean(page);
 });
+
+test("a toy reports its goal as a challenge does, and a demonstration earns nothing", async (t) => {
+  const html = '<kafka-lab scene="01" beat="opener"></kafka-lab>';
+  const { page, frame } = await openEmbed(t, lab, html);
+  await lastMessage(page, "progress", { beats: 1, seen: 0 });
+  for (const dial of await frame.getByRole("slider").all()) await dial.press("End");
+  await frame.locator(".toy-row .button").click();
+  await lastMessage(page, "challenge", { scene: "01", beat: "opener", solved: true, shown: false, moves: 3 });
+  await lastMessage(page, "completed", { restored: false });
+  const activity = "urn:kafka-lab:01/challenge/opener 1/1";
+  assert.deepEqual(await validStatements(page), [`passed ${activity}`, `completed ${activity}`]);
+
+  await call(page, "load", { scene: "02", beat: "opener" });
+  await lastMessage(page, "state", { scene: "02", beat: "opener" });
+  await frame.locator(".toy-demo").click();
+  await lastMessage(page, "challenge", { scene: "02", solved: false, shown: true });
+  assert.deepEqual(await validStatements(page), []);
+  await closeClean(page);
+});

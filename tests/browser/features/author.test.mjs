@@ -65,6 +65,19 @@ test("a recording becomes a draft that survives undo, a reload and opening anoth
   await closeClean(page);
 });
 
+test("removing a step says which challenge still starts with its commands", async () => {
+  const page = await open("#/sandbox");
+  await actAndWait(page, "broker 2", "Crash");
+  await press(page, "Make a lesson");
+  await press(page, "Recording");
+  await actAndWait(page, "broker 2", "Start");
+  await press(page, "Make it a challenge");
+  await page.locator(".author-outline h2 button").first().click();
+  await press(page, "Remove this step");
+  await page.locator(".author-warning", { hasText: /Challenge 1.*still starts with the commands/ }).waitFor();
+  await closeClean(page);
+});
+
 test("markup stays text in every field, and a damaged link says so", async () => {
   const markup = "<img/src=injected/onerror=alert(1)>";
   const fields = ["When a", "A partition", "Three copies", "Every order", "How many", "A broker that", "The controller",

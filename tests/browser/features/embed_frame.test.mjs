@@ -119,11 +119,11 @@ describe("messages", () => {
 
 describe("an address", () => {
   test("of an unknown version or scene shows what was expected", async () => {
-    for (const route of ["#/embed/v2/02", "#/embed/v1/99", "#/embed"]) {
+    for (const [route, found] of [["#/embed/v2/02", "/v2/02"], ["#/embed/v1/99", "99"], ["#/embed", "#/embed"]]) {
       const page = await lab.open(route);
       await page.getByRole("heading", { level: 1 }).waitFor();
       const text = await page.locator("main").innerText();
-      assert.ok(text.includes(route) && text.includes("#/embed/v1/02"), text);
+      assert.ok(text.includes(`${found} here`) && text.includes("02, 02a"), text);
       assert.equal(await page.locator(".header").count(), 0);
       await closeClean(page);
     }

@@ -1,10 +1,10 @@
 // Figures in somebody else's page: their size, when they load and play, their look, and the prose that drives them.
 import assert from "node:assert/strict";
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { closeClean, useLab } from "../harness.mjs";
+import { ROOT, closeClean, useLab } from "../harness.mjs";
 import { labFrame, lastMessage, messages, openHost } from "../support/embed.mjs";
 import { scratchFolder } from "../support/scratch.mjs";
 import { animationFrames } from "../support/waiting.mjs";
@@ -202,5 +202,70 @@ test("a toy is a figure with its dials, which pauses off screen", async (t) => {
   await page.evaluate(() => scrollTo(0, 700));
   await stateIs(page, { playing: false });
   assert.deepEqual(await messages(page, "error"), []);
+  await closeClean(page);
+});
+
+/** Only the hosted site's pages report a failed download, so this gives the development build their script. */
+async function addRecovery(page) {
+  const body = readFileSync(join(ROOT, "web/site/recovery.js"));
+  await page.route(`${lab.address}recovery.js`, (route) => route.fulfill({ contentType: "text/javascript", body }));
+  await page.route(lab.address, async (route) => {
+    const response = await route.fetch();
+    const html = (await response.text()).replace('src="./early.js"', '$& data-recovery="recovery.js"');
+    await route.fulfill({ response, body: html });
+  });
+}
+
+test("after a failed download, a link in the text, Play or the network's return loads a figure again", async (t) => {
+  const page = await openArticle(t, '<a href="#" data-kafka-play="second">Send</a>', { files: { "own.lab": SCRIPT } });
+  await addRecovery(page);
+  for (const [blocked, tryAgain] of [
+    ["**/*.wasm", () => page.getByText("Send", { exact: true }).click()],
+    ["**/own.lab", () => button(page, "Play").click()],
+    ["**/*.wasm", () => page.evaluate(() => dispatchEvent(new Event("online")))],
+  ]) {
+    await page.route(blocked, (route) => route.abort());
+    await page.evaluate(() => {
+      document.querySelector("kafka-lab")?.remove();
+      document.querySelector("main").insertAdjacentHTML("beforeend", '<kafka-lab figure script="own.lab"></kafka-lab>');
+      window.heard = [];
+    });
+    const notice = page.locator(".caption", { hasText: "Press Play to try again" });
+    await notice.waitFor();
+    await page.unroute(blocked);
+    await tryAgain();
+    await frameOf(page);
+    await page.waitForFunction(() => window.heard.some(({ mark }) => mark === "second"));
+    assert.equal(await notice.count(), 0);
+  }
+});
+
+test("a renamed topic has its new name in each view, and a script's last caption is about its logs", async (t) => {
+  const page = await openArticle(t, "", { reducedMotion: true });
+  const show = async (html) => {
+    await page.locator("main").evaluate((main, html) => { main.innerHTML = html; }, html);
+    return frameOf(page);
+  };
+  for (const [scene, beat, topic] of [
+    ["01", "cluster", "orders"], ["04a", "silent", "orders"], ["08", "transaction", "receipts"],
+    ["streams-and-tables", "table", "views"],
+  ]) {
+    const frame = await show(`<kafka-lab figure scene="${scene}" beat="${beat}" names="${topic}=rides"></kafka-lab>`);
+    await frame.locator("svg text", { hasText: "rides" }).first().waitFor();
+    assert.deepEqual(await frame.locator("svg text", { hasText: topic }).allTextContents(), [], scene);
+  }
+  const keyed = CHILD.replace("partitions=1", "partitions=3").replace("mark second", "send taxi key=bob\nwait 100");
+  const frame = await show(`<kafka-lab figure>${keyed}</kafka-lab>`);
+  await frame.locator("svg text", { hasText: "bob" }).waitFor();
+  await page.locator(".caption", { hasText: "its own offsets" }).waitFor();
+  await closeClean(page);
+});
+
+test("an unknown scene and a value without quotes get the usual box, with what to write", async (t) => {
+  const page = await openArticle(t, '<kafka-lab figure scene="4"></kafka-lab>');
+  await (await frameOf(page)).getByRole("alert").filter({ hasText: /no 4 here.*03, 04, 04a/ }).waitFor();
+  const html = `<kafka-lab figure>${CHILD.replace("+50", "two words")}</kafka-lab>`;
+  await page.locator("main").evaluate((main, html) => { main.innerHTML = html; }, html);
+  await (await frameOf(page)).getByRole("alert").filter({ hasText: 'Write value="two words"' }).waitFor();
   await closeClean(page);
 });

@@ -5,6 +5,7 @@ import { after, before, test } from "node:test";
 
 import { ROOT, TIMEOUT_MS, everyNth, startSite } from "../harness.mjs";
 import { figureFollowsPage, serveManualPage } from "../support/figure_hosts.mjs";
+import { figuresKeepTheirBoxes } from "../support/figure_layouts.mjs";
 import { launchFirefox, skip } from "../support/firefox.mjs";
 import { pagesOfEachKind } from "../support/hosted.mjs";
 import { recordsCanBePressed } from "../support/picture.mjs";
@@ -90,5 +91,15 @@ test("the manual's figure plays in Firefox, and is transparent on a light page a
   await page.goto(await serveManualPage(t, site.address), { waitUntil: "load" });
   const toggle = () => page.click("#switch");
   await figureFollowsPage(page, { toDark: toggle, toLight: toggle });
+  await page.close();
+});
+
+test("a copied figure has the same box before and after it loads in Firefox", { skip }, async (t) => {
+  const page = await newPage();
+  await figuresKeepTheirBoxes(t, {
+    goto: (address) => page.goto(address, { waitUntil: "load" }),
+    evaluate: (...call) => page.evaluate(...call),
+    resize: (width) => page.setViewport({ width, height: 900 }),
+  }, site.address);
   await page.close();
 });

@@ -11,6 +11,7 @@ import { after, before, describe, test } from "node:test";
 import { findProgram } from "../../../tools/browsers.mjs";
 import { ROOT, TIMEOUT_MS, everyNth, startSite } from "../harness.mjs";
 import { figureFollowsPage, serveManualPage } from "../support/figure_hosts.mjs";
+import { figuresKeepTheirBoxes } from "../support/figure_layouts.mjs";
 import { pagesOfEachKind } from "../support/hosted.mjs";
 import { recordsCanBePressed } from "../support/picture.mjs";
 import { continueToQuestion } from "../support/steps.mjs";
@@ -167,5 +168,13 @@ describe("in WebKit", () => {
     const screenshot = async () => Buffer.from(await ask("GET", `${session}/screenshot`), "base64");
     const toggle = () => click("#switch");
     await figureFollowsPage({ evaluate: run, click, screenshot }, { toDark: toggle, toLight: toggle });
+  });
+
+  test("a copied figure has the same box before and after it loads", { skip }, async (t) => {
+    await figuresKeepTheirBoxes(t, {
+      goto: (url) => ask("POST", `${session}/url`, { url }),
+      evaluate: run,
+      resize: (width) => ask("POST", `${session}/window/rect`, { x: 0, y: 0, width, height: 1000 }),
+    }, site.address);
   });
 });

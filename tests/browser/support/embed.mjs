@@ -81,3 +81,10 @@ export async function assertInView(frame, ...selectors) {
   }), selectors);
   assert.deepEqual(selectors.filter((_, index) => ratios[index] < 0.98), [], `out of view at ${frame.url()}`);
 }
+
+/** The sum of the page's layout shifts so far. */
+export const layoutShift = (page) => page.evaluate(() => {
+  const observer = new PerformanceObserver(() => {});
+  observer.observe({ type: "layout-shift", buffered: true });
+  return observer.takeRecords().reduce((sum, shift) => sum + shift.value, 0);
+});

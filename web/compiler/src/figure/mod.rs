@@ -17,7 +17,7 @@ use kafka_lab_sim::command::Command;
 use kafka_lab_sim::event::{EventKind, ProducerEvent};
 use kafka_lab_sim::timeline::Run;
 
-pub use self::script::{play_script, read_commands};
+pub use self::script::{caption_of_logs, play_script, read_commands};
 pub use self::staging::Staging;
 use crate::model::{Inline, SceneText};
 use crate::picture::PictureText;

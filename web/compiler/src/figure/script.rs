@@ -5,7 +5,7 @@ use std::sync::Arc;
 use kafka_lab_analysis::cast::Cast;
 use kafka_lab_analysis::refusal::describe_refusal;
 use kafka_lab_model::ids::{Endpoint, PartitionId, TopicName};
-use kafka_lab_picture::frame::{Term, Terms};
+use kafka_lab_picture::frame::{CellKind, Frame, ReplicaRole, Term, Terms};
 use kafka_lab_picture::ideas::{OMIT, is_election};
 use kafka_lab_sim::command::Command;
 use kafka_lab_sim::event::{EventKind, LogEvent, TransactionEvent};
@@ -20,6 +20,8 @@ use crate::picture::{PictureText, View};
 const TITLE: &str = "A Kafka scenario";
 /// More would take minutes to show one by one.
 const SLOW_MOTION_EVENTS_MAX: usize = 150;
+/// More logs than this don't fit a figure side by side.
+const LANES_MAX: usize = 4;
 
 /// Plays a script within the limits of a teacher's lesson.
 ///
@@ -119,7 +121,7 @@ impl Figure {
         let end = staging.stretch(run, whole.clone(), 0)?.end;
         let first_mark = marks(run, &whole).first().map(|(_, moment)| *moment).filter(|moment| *moment < end);
         let moments = staging.stretch(run, whole, first_mark.unwrap_or_else(|| setup_end(run)))?;
-        let (view, partition) = if is_about_members(run, moments.start) { (View::Time, None) } else { subject(world) };
+        let (view, partition) = if is_about_members(run, moments.start) { (View::Time, None) } else { subject(run) };
         let view = if staging.partition.trim().is_empty() { view } else { View::Logs };
         staging.check_hiding([view].into_iter())?;
         let shown = Beat::all(run).into_iter().take(moments.end).skip(moments.start).filter(|beat| !beat.routine);
@@ -147,24 +149,39 @@ impl Figure {
     }
 }
 
-/// Just before the first command that does more than declare something or wait.
+/// What can be said of a script's logs when the lab has nothing to say about their replicas.
+#[must_use]
+pub fn caption_of_logs(frame: &Frame) -> Option<String> {
+    if frame.tapes.iter().flat_map(|tape| &tape.cells).any(|cell| cell.kind == CellKind::Gap) {
+        return Some("Compaction has left gaps. The other records keep their offsets.".to_owned());
+    }
+    if frame.has_lanes() && frame.tapes.len() > 1 {
+        return Some("Each partition is a log with its own offsets.".to_owned());
+    }
+    let leader = frame.tapes.iter().find(|tape| tape.role == ReplicaRole::Leader)?;
+    Some(format!("The next record gets offset {}.", leader.log_end))
+}
+
+/// It only declares something, or waits.
+fn is_setup(command: &Command) -> bool {
+    matches!(
+        command.unscoped(),
+        Command::NodeIds(_)
+            | Command::Cluster { .. }
+            | Command::Topic { .. }
+            | Command::Name { .. }
+            | Command::Producer { .. }
+            | Command::Consumer { .. }
+            | Command::Config { .. }
+            | Command::Network { .. }
+            | Command::Schedule(_)
+            | Command::Mark { .. }
+            | Command::Wait { .. }
+    )
+}
+
+/// Just before the first command that does more.
 fn setup_end(run: &Run) -> usize {
-    let is_setup = |command: &Command| {
-        matches!(
-            command.unscoped(),
-            Command::NodeIds(_)
-                | Command::Cluster { .. }
-                | Command::Topic { .. }
-                | Command::Name { .. }
-                | Command::Producer { .. }
-                | Command::Consumer { .. }
-                | Command::Config { .. }
-                | Command::Network { .. }
-                | Command::Schedule(_)
-                | Command::Mark { .. }
-                | Command::Wait { .. }
-        )
-    };
     run.executed().iter().find(|executed| !is_setup(&executed.line.command)).map_or(run.len(), |first| first.from)
 }
 
@@ -186,8 +203,23 @@ fn is_about_members(run: &Run, start: usize) -> bool {
     changes_members && !has_broker_fault && world.groups().len() == 1 && world.consumers.len() > 1
 }
 
-/// The replicas of the one partition that is written to, the cluster for several, or else the partitions side by side.
-fn subject(world: &World) -> (View, Option<PartitionId>) {
+/// Whether records with keys are sent one by one, while nothing happens to a broker or a link.
+fn is_about_keys(run: &Run) -> bool {
+    let mut sends_keys = false;
+    for command in run.executed().iter().map(|executed| executed.line.command.unscoped()) {
+        match command {
+            Command::Send { key, .. } => sends_keys |= key.is_some(),
+            command if is_setup(command) => {}
+            _ => return false,
+        }
+    }
+    sends_keys
+}
+
+/// The replicas of the one partition that is written to. Several are side by side, unless their replicas matter. The
+/// cluster has those, but no room for keys.
+fn subject(run: &Run) -> (View, Option<PartitionId>) {
+    let world = run.end();
     let all = world.partitions_of_users();
     let has_records = |id: &PartitionId| world.partition(*id).brokers().any(|replica| replica.log.log_end().0 > 0);
     let is_replicated =
@@ -196,6 +228,7 @@ fn subject(world: &World) -> (View, Option<PartitionId>) {
     match (all.as_slice(), written.as_slice()) {
         ([only], _) => (View::Logs, Some(*only)),
         (_, [only]) if is_replicated(only) && world.groups().is_empty() => (View::Logs, Some(*only)),
+        _ if all.len() <= LANES_MAX && is_about_keys(run) => (View::Logs, None),
         _ if all.iter().any(is_replicated) => (View::Cluster, None),
         _ => (View::Logs, None),
     }

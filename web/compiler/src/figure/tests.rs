@@ -36,7 +36,10 @@ fn a_script_is_drawn_as_what_it_is_about() {
     let (one, many) = ("send p partition=1 key=a", "send p partition=0 key=a\nsend p partition=1 key=b");
     assert_eq!(subject("partitions=1 replication.factor=3", "send p"), (View::Logs, Some("t-0".to_owned())));
     assert_eq!(subject("partitions=2 replication.factor=3", one), (View::Logs, Some("t-1".to_owned())));
-    assert_eq!(subject("partitions=2 replication.factor=3", many), (View::Cluster, None));
+    assert_eq!(subject("partitions=2 replication.factor=3", many), (View::Logs, None));
+    assert_eq!(subject("partitions=9 replication.factor=3", many), (View::Cluster, None));
+    let with_fault = format!("{many}\nwait 1s\ncrash 1");
+    assert_eq!(subject("partitions=2 replication.factor=3", &with_fault), (View::Cluster, None));
     assert_eq!(subject("partitions=2 replication.factor=1", many), (View::Logs, None));
     let group = "consumer a group.id=g topic=t\nconsumer b group.id=g topic=t\nwait 6s\nmark go\ncrash b";
     assert_eq!(subject("partitions=2 replication.factor=3", group), (View::Time, None));
@@ -84,6 +87,8 @@ fn a_mistake_in_a_script_has_its_line() {
     let line = |script: &str| play_script(script).unwrap_err().line;
     assert_eq!(line(&RIDES.replace("cut 1-2", "  cutt 1-2")), Some((10, "cutt 1-2 both=true".to_owned())));
     assert_eq!(line(&RIDES.replace("cut 1-2 both=true", "crash 7")), Some((10, "crash 7".to_owned())));
+    let unquoted = play_script(&RIDES.replace("value=start", "value=two more words")).unwrap_err();
+    assert_eq!(unquoted.message, "A value with a space in it needs quotes. Write `value=\"two more words\"`.");
     let endless = play_script(&format!("{RIDES}\ntraffic taxi-app rate=5\nwait 100000s")).unwrap_err();
     assert!(endless.message.starts_with("This traffic runs too long for a figure."), "{endless:?}");
     assert!(play_script(&"#".repeat(70_000)).unwrap_err().message.contains("64 KiB"));
@@ -95,7 +100,7 @@ fn commands_in_prose_take_the_authors_names_and_keep_to_the_limits() {
     let read = |text| read_commands(text, &run, run.len(), &pictures[0].cast);
     assert_eq!(read("cut London-Paris; send taxi-app value=\"a; b\""), read("cut 1-3\nsend taxi-app value=\"a; b\""));
     assert_eq!(read("crash Paris; wait 1s").map(|statements| statements.len()), Ok(2));
-    assert!(read("crash Paris; crash Paris").unwrap_err().contains("Paris"));
+    assert_eq!(read("crash Paris; crash Paris").unwrap_err(), "Nothing happened: Paris isn't running.");
     assert!(read("explode Paris").is_err() && read(" ; ").is_err());
     assert!(read("traffic taxi-app rate=5; wait 100000s").unwrap_err().contains("too long"));
 }

@@ -1,6 +1,6 @@
 //! A figure's side of the controls that its host draws: how it stands, and what play, marks and commands do.
 
-use kafka_lab_content::figure::{Figure, marks, read_commands};
+use kafka_lab_content::figure::{Figure, caption_of_logs, marks, read_commands};
 use kafka_lab_play::actions::Action;
 use leptos::prelude::*;
 
@@ -21,9 +21,10 @@ pub(super) fn begin(lab: Lab, figure: &Figure, page: &Route) -> FigureInfo {
     FigureInfo { marks: marks.collect(), link: page.to_string() }
 }
 
-/// `title` stands in where the picture has nothing to say.
-pub(super) fn state(lab: Lab, CaptionText(caption): CaptionText, title: &str) -> FigureState {
+/// `step_title` stands in where the picture has nothing to say. A script has none.
+pub(super) fn state(lab: Lab, CaptionText(caption): CaptionText, step_title: Option<&str>) -> FigureState {
     let playback = lab.playback;
+    let stand_in = || step_title.map(str::to_owned).or_else(|| caption_of_logs(&playback.frame.read()));
     let (elapsed_ms, total_ms) = playback.with_player(Player::elapsed_and_total_ms);
     let ended = playback.is_at_end() && !playback.playing.get();
     let passed = story_marks(lab).into_iter().rfind(|(_, moment)| *moment <= playback.moment.get().0);
@@ -31,7 +32,7 @@ pub(super) fn state(lab: Lab, CaptionText(caption): CaptionText, title: &str) ->
         fraction: if ended || total_ms <= 0.0 { 1.0 } else { (elapsed_ms / total_ms).clamp(0.0, 1.0) },
         remaining_ms: (total_ms - elapsed_ms).max(0.0) / playback.with_player(Player::pace),
         ended,
-        caption: caption.get().filter(|text| !text.is_empty()).unwrap_or_else(|| title.to_owned()),
+        caption: caption.get().filter(|text| !text.is_empty()).or_else(stand_in).unwrap_or_default(),
         // The author's captions are about the story.
         mark: passed.filter(|_| !lab.is_forked()).map(|(name, _)| name),
         drawn: caption.read().is_some() && playback.is_illustrated(),

@@ -36,7 +36,7 @@ pub(super) fn tell_state(host: Host, shown: Shown) {
             end: lab.playback.end().get().0,
             playing: lab.playback.playing.get(),
             forked: lab.is_forked(),
-            figure: shown.caption.map(|caption| figure::state(lab, caption, &ready.title)),
+            figure: shown.caption.map(|caption| figure::state(lab, caption, steps.map(|_| ready.title.as_str()))),
         };
         let now_ms = wall_ms();
         let goes_on = |(at_ms, before): &(f64, State)| {

@@ -184,7 +184,8 @@ impl StageController {
         }
     }
 
-    pub(super) fn resize(&mut self, BoxSize { width, height_to_fill, .. }: BoxSize) {
+    pub(super) fn resize(&mut self, BoxSize { width, height_to_fill, shrinks, .. }: BoxSize) {
+        self.view.shrinks = shrinks;
         self.should_reveal = true;
         if (self.view.width_px, self.view.height_px) != (width, height_to_fill) {
             (self.view.width_px, self.view.height_px) = (width, height_to_fill);

@@ -127,8 +127,9 @@ impl<'a> Layout<'a> {
         let counter = rect(MARGIN, panes.y - BAND - GAP, inner, height);
         let line = rect(MARGIN, counter.bottom() + 14.0 + extra, inner, 35.0 + 2.0 * INSET);
         let needed = |name: &str| band_width(name) + 2.0 * INSET + 2.0 + CELLS_MIN * PITCH_MIN;
-        let results = counts.results.as_ref().map(|(partition, results)| (partition.topic.as_str(), results.len()));
-        let results_px = results.map_or(0.0, |(name, _)| (needed(name) + INSET).min(inner * 0.6));
+        let name_of = |partition: &PartitionId| drawing.cast.name(partition.topic.as_str());
+        let results = counts.results.as_ref().map(|(partition, results)| (name_of(partition), results.len()));
+        let results_px = results.as_ref().map_or(0.0, |(name, _)| (needed(name) + INSET).min(inner * 0.6));
         let is_folded =
             results_px + needed(Counts::CHANGELOG_LABEL) > inner && !drawing.mentions.includes(Counts::CHANGELOG_LABEL);
         let left = match is_folded {
@@ -140,12 +141,12 @@ impl<'a> Layout<'a> {
             counts,
             has_rows: true,
             source,
-            inputs: Row::beside(counts.partition.topic.as_str(), topic, counts.inputs.len()),
+            inputs: Row::beside(&name_of(&counts.partition), topic, counts.inputs.len()),
             counter,
             panes,
             changelog: Row::beside(Counts::CHANGELOG_LABEL, left, counts.changelog.len()),
             is_changelog_folded: is_folded,
-            results: results.map(|(name, records)| Row::beside(name, right, records)),
+            results: results.map(|(name, records)| Row::beside(&name, right, records)),
         }
     }
 
@@ -243,12 +244,13 @@ fn add_ways(drawing: &mut Drawing, Layout { counts, inputs, counter, changelog, 
 fn add_topic(drawing: &mut Drawing, layout: &Layout<'_>, (name, partition): (&str, Option<PartitionId>), row: Row) {
     let (key, Row { bounds, area, hidden, .. }) = (format!("topic/{name}"), row);
     drawing.stand_for(&key, drawing.wiring.host(partition).or(drawing.host()));
+    let shown = drawing.cast.name(name);
     if layout.has_rows {
         let band = area.x - bounds.x - INSET - 2.0;
         let chassis = machine::chassis(key, bounds, Band::Side(band), "cv-leading");
-        drawing.add(machine::row_nameplate(chassis, name, &[], (band, bounds.height)));
+        drawing.add(machine::row_nameplate(chassis, &shown, &[], (band, bounds.height)));
     } else {
-        drawing.add_machine(&key, bounds, Machine::LEADER.look(), [name, ""]);
+        drawing.add_machine(&key, bounds, Machine::LEADER.look(), [&shown, ""]);
     }
     drawing.add_track(name, area);
     if let Some(slot) = row.cell(row.records) {

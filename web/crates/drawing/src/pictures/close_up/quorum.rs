@@ -294,7 +294,8 @@ fn add_metadata(
 }
 
 fn add_orders(drawing: &mut Drawing, broker: &Observer, area: Bounds, producer: Point) {
-    let (left, y) = row_start(drawing, area, (format!("orders/{}", broker.id), "orders"));
+    let topic = drawing.cast.name("orders");
+    let (left, y) = row_start(drawing, area, (format!("orders/{}", broker.id), &topic));
     let hidden = broker.orders.len().saturating_sub(((area.right() - left - 2.0) / 22.0) as usize);
     let mut placed = Vec::new();
     for (index, (offset, key)) in broker.orders.iter().skip(hidden).enumerate() {

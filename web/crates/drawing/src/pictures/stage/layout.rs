@@ -110,6 +110,8 @@ pub struct View {
     pub width_px: f64,
     /// The height to fill. Without one, the picture isn't scaled and is as high as it needs to be.
     pub height_px: Option<f64>,
+    /// A picture that is still too high is scaled down, instead of scrolled.
+    pub shrinks: bool,
     /// The proportions of the picture before this one.
     pub fit: Option<Fit>,
     /// How far the tapes are scrolled; `None` follows the live end.

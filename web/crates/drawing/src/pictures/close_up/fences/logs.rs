@@ -68,7 +68,8 @@ pub(super) fn broker(ledger: &Ledger, cast: &Cast) -> ((&'static str, Icon), Str
 
 fn add_broker(drawing: &mut Drawing, ledger: &Ledger, area: Bounds) {
     let (look, note) = broker(ledger, &drawing.cast);
-    drawing.add_machine(&format!("topic/{}", ledger.name), area, look, [&ledger.name, &note]);
+    let name = drawing.cast.name(&ledger.name);
+    drawing.add_machine(&format!("topic/{}", ledger.name), area, look, [&name, &note]);
 }
 
 pub(super) fn entry(key: String, at: Point, it: &Entry, cell: Bounds) -> Shape {
@@ -130,7 +131,7 @@ pub(super) fn add_input_row(drawing: &mut Drawing, fences: &Fences, row: Bounds,
     let note = if ledger.leader.is_none() { note } else { format!("committed {}", fences.committed) };
     let (band, notes) = if is_low && ledger.leader.is_some() { (72.0, vec![]) } else { (92.0, vec![note]) };
     let chassis = machine::chassis(format!("topic/{}", ledger.name), row, Band::Side(band), class);
-    drawing.add(machine::row_nameplate(chassis, &ledger.name, &notes, (band, row.height)));
+    drawing.add(machine::row_nameplate(chassis, &drawing.cast.name(&ledger.name), &notes, (band, row.height)));
     let height = if is_low { 24.0 } else { CELL };
     let mut area = rect(row.x + band + 7.0, row.center().y - height / 2.0, row.width - band - 13.0, height);
     drawing.add(log::narrow_track(Shape::new(format!("track/{}", ledger.name), Point::default(), "log"), area));

@@ -47,12 +47,13 @@ fn key(group: &GroupView, what: &str) -> String {
 fn name(group: &GroupView, lane: &GroupLane, top: f64, layout: &Layout) -> Shape {
     let id = TapeId::Partition(lane.partition);
     let has_others = group.lanes.iter().any(|other| other.partition.topic != lane.partition.topic);
+    let topic = lane.partition.topic.as_str();
+    // An id such as t2 stays, because the course's labels are too long here, and begin alike.
+    let topic = layout.naming().cast.label_of(topic).filter(|_| topic.len() > 2).unwrap_or(topic);
     let words = match layout.size {
-        SizeClass::Phone if has_others && lane.partition.index == 0 => {
-            lane.partition.topic.as_str().chars().take(2).collect()
-        }
+        SizeClass::Phone if has_others && lane.partition.index == 0 => topic.chars().take(2).collect(),
         SizeClass::Phone => lane.partition.index.to_string(),
-        _ if has_others => lane.partition.to_string(),
+        _ if has_others => format!("{topic}-{}", lane.partition.index),
         _ => labels::tape(&id),
     };
     let at = point(layout.metrics.margin, top + layout.lane_height() / 2.0 + 4.0);

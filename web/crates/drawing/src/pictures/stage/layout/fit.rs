@@ -213,8 +213,9 @@ impl Layout {
         let is_hopeless =
             |it: &Layout| it.fit.zoom <= 0 && view.height_px.is_some_and(|height| it.height_px > 3.0 * height);
         let layout = tried.find(|layout| layout.fits(view) || is_hopeless(layout)).unwrap_or_else(|| {
-            // It scrolls, as little as it can without leaving anything out.
-            let lowest = view.candidates(frame).take_while(|fit| fit.detail() < Some(Detail::Brief)).last();
+            // It shrinks as little as it can, or scrolls as little as it can without leaving anything out.
+            let is_allowed = |fit: &Fit| view.shrinks || fit.detail() < Some(Detail::Brief);
+            let lowest = view.candidates(frame).take_while(is_allowed).last();
             Layout::unspaced(frame, view, lowest.unwrap_or_default())
         });
         match view.height_px.filter(|_| layout.is_low_enough(view)) {

@@ -70,7 +70,8 @@ fn add_head(drawing: &mut Drawing, fences: &Fences, layout: &Layout) {
     if layout.is_input_folded {
         let ((class, icon), note) = logs::broker(ledger, &drawing.cast);
         let (class, note) = if ledger.leader.is_some() { (FOLDED, "") } else { (class, note.as_str()) };
-        drawing.add(machine::chip(format!("topic/{}", ledger.name), input, (class, icon), [&ledger.name, note]));
+        let name = drawing.cast.name(&ledger.name);
+        drawing.add(machine::chip(format!("topic/{}", ledger.name), input, (class, icon), [&name, note]));
     } else {
         logs::add_input_row(drawing, fences, input, point(layout.source.unwrap_or(input).x, input.y));
     }
@@ -113,7 +114,8 @@ fn add_output(drawing: &mut Drawing, fences: &Fences, layout: &Layout) -> Option
     if hidden > 0 && ledger.leader.is_some() {
         note = format!("+{hidden} older");
     }
-    drawing.add_slim(&format!("topic/{}", ledger.name), (layout.output, layout.band), class, [&ledger.name, &note]);
+    let name = drawing.cast.name(&ledger.name);
+    drawing.add_slim(&format!("topic/{}", ledger.name), (layout.output, layout.band), class, [&name, &note]);
     add_line(drawing, "lane/records", [entrance, point(area.x, entrance.y)], "cv-producer");
     drawing.add_track(&ledger.name, area);
     let has_words = layout.output.bottom() - area.bottom() >= 22.0;
