@@ -69,7 +69,7 @@ test("removing a step says which challenge still starts with its commands", asyn
   const page = await open("#/sandbox");
   await actAndWait(page, "broker 2", "Crash");
   await press(page, "Make a lesson");
-  await press(page, "Recording");
+  await press(page, "Sandbox");
   await actAndWait(page, "broker 2", "Start");
   await press(page, "Make it a challenge");
   await page.locator(".author-outline h2 button").first().click();

@@ -47,7 +47,8 @@ pub(super) fn dial(Dial { label, site, values, position, acts_on_release, turn }
     let moved = move |event: &web_sys::Event, is_released: bool| {
         let to = event_target_value(event).parse().unwrap_or(0);
         let waits = acts_on_release && !is_released;
-        if !waits {
+        // The release after a turn is no second move.
+        if !waits && to != position.get_untracked() {
             turn.run(to);
         }
         held.set(waits.then_some(to));
