@@ -4,7 +4,7 @@ import { test } from "node:test";
 
 import { closeClean, everyNth, partsLoaded, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
-import { layoutSettled } from "../support/waiting.mjs";
+import { layoutSettled, pauseClock } from "../support/waiting.mjs";
 
 const lab = await useLab();
 const open = (route) => lab.open(route, { reducedMotion: true });
@@ -115,5 +115,16 @@ test("the clicker plays an incident sentence by sentence, and pauses the sandbox
   await present(page);
   await page.keyboard.press("PageDown");
   await button(page, "Play").waitFor();
+  await closeClean(page);
+});
+
+test("the hint about the keys leaves a toy's goal in view", async () => {
+  const page = await lab.open("#/04", { reducedMotion: true, clock: "manual" });
+  await page.locator(".toy-goal").waitFor();
+  await pauseClock(page);
+  await button(page, "Present").click();
+  const hint = await page.getByText("Use a clicker").boundingBox();
+  const goal = await page.locator("[data-presenting] .toy-goal").boundingBox();
+  assert.ok(hint.y >= goal.y + goal.height - 1, JSON.stringify({ hint, goal }));
   await closeClean(page);
 });
