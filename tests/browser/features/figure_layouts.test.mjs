@@ -16,7 +16,7 @@ const HAND_WRITTEN = '<kafka-lab figure scene="04" beat="slow"></kafka-lab>';
 test("copied figures neither widen nor shift a page, and nor does a hand-written one after them", async (t) => {
   const author = await lab.open("#/contents", { reducedMotion: true });
   const [first, ...others] = await copyFigures(author, lab.address, GALLERY_STEPS);
-  await closeClean(author);
+  await author.context().close();
   // As the manual says, only the first keeps its script.
   const figures = [first, HAND_WRITTEN, ...others.map((html) => html.replace(/^<script src.*\n/, ""))];
   for (const { layout, address } of await serveLayouts(t, figures)) {
