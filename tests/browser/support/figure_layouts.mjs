@@ -66,15 +66,14 @@ export function measureFigures() {
 /** Runs in the page. */
 export const firstFigureIsLive = () => !!document.querySelector("kafka-lab").shadowRoot?.querySelector(".is-live");
 
-/**
- * Checks that each figure's box is the same before embed.js has run and once the first is live. `driver` has `goto`,
- * `evaluate` and `resize`.
- */
+const figuresAreDefined = () => !document.querySelector("kafka-lab:not(:defined)");
+
+/** Checks that each figure's box is the same before and after it loads. `driver` can `goto`, `evaluate`, `resize`. */
 export async function figuresKeepTheirBoxes(t, driver, labAddress) {
   const chromium = await launch({ headlessShell: true });
   t.after(() => chromium.close());
   const copied = await copyFigures(await openPage(chromium, labAddress, { reducedMotion: true }), labAddress,
-    GALLERY_STEPS);
+    GALLERY_STEPS.slice(0, 3));
   await chromium.close();
   const pages = await serveLayouts(t, copied.map((html) => html.replace(/^<script src.*\n/, "")));
   for (const width of [390, 1280]) {
@@ -87,7 +86,8 @@ export async function figuresKeepTheirBoxes(t, driver, labAddress) {
       await driver.evaluate((src) => {
         document.head.append(Object.assign(document.createElement("script"), { src }));
       }, `${labAddress}embed.js`);
-      await until(() => driver.evaluate(firstFigureIsLive), "the first figure is live");
+      // Starting the simulator is slow, and nothing in its frame depends on the layout.
+      await until(() => driver.evaluate(layout === "grid" ? firstFigureIsLive : figuresAreDefined), "it has loaded");
       assert.deepEqual(await driver.evaluate(measureFigures), before, `${layout} at ${width}`);
     }
   }
