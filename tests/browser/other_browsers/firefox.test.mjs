@@ -95,11 +95,17 @@ test("the manual's figure plays in Firefox, and is transparent on a light page a
 });
 
 test("a copied figure has the same box before and after it loads in Firefox", { skip }, async (t) => {
-  const page = await newPage();
+  let page, viewport;
   await figuresKeepTheirBoxes(t, {
-    goto: (address) => page.goto(address, { waitUntil: "load" }),
+    // Firefox reports a navigation as aborted if a frame of the page before was still loading.
+    goto: async (address) => {
+      await page?.close();
+      page = await newPage();
+      await page.setViewport(viewport);
+      await page.goto(address, { waitUntil: "load" });
+    },
     evaluate: (...call) => page.evaluate(...call),
-    resize: (width) => page.setViewport({ width, height: 900 }),
+    resize: (width) => { viewport = { width, height: 900 }; },
   }, site.address);
   await page.close();
 });
