@@ -11,7 +11,7 @@ import { layoutShift } from "../support/embed.mjs";
 
 const lab = await useLab();
 const DELAY_MS = 1_000;
-const HAND_WRITTEN = '<kafka-lab figure scene="04" beat="slow"></kafka-lab>';
+const HAND_WRITTEN = '<div><kafka-lab figure scene="04" beat="slow"></kafka-lab></div>';
 
 test("copied figures neither widen nor shift a page, and nor does a hand-written one after them", async (t) => {
   const author = await lab.open("#/contents", { reducedMotion: true });
