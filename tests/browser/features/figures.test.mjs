@@ -254,7 +254,7 @@ test("a renamed topic has its new name in each view, and a script's last caption
     await frame.locator("svg text", { hasText: "rides" }).first().waitFor();
     assert.deepEqual(await frame.locator("svg text", { hasText: topic }).allTextContents(), [], scene);
   }
-  const keyed = CHILD.replace("partitions=1", "partitions=3").replace("mark second", "send taxi key=bob\nwait 100");
+  const keyed = CHILD.replace("partitions=1", "partitions=3").replace("mark second", "send taxi key=bob\nwait 5s");
   const frame = await show(`<kafka-lab figure>${keyed}</kafka-lab>`);
   await frame.locator("svg text", { hasText: "bob" }).first().waitFor();
   await page.locator(".caption", { hasText: "its own offsets" }).waitFor();
