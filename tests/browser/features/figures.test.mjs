@@ -254,7 +254,8 @@ test("a renamed topic has its new name in each view, and a script's last caption
     await frame.locator("svg text", { hasText: "rides" }).first().waitFor();
     assert.deepEqual(await frame.locator("svg text", { hasText: topic }).allTextContents(), [], scene);
   }
-  const keyed = CHILD.replace("partitions=1", "partitions=3").replace("mark second", "send taxi key=bob\nwait 5s");
+  const sends = "send taxi partition=0 key=bob\nsend taxi partition=1 key=dave\nwait 5s";
+  const keyed = CHILD.replace("partitions=1", "partitions=3").replace("mark second", sends);
   const frame = await show(`<kafka-lab figure>${keyed}</kafka-lab>`);
   await frame.locator("svg text", { hasText: "bob" }).first().waitFor();
   await page.locator(".caption", { hasText: "its own offsets" }).waitFor();
