@@ -139,7 +139,7 @@ pub mod scene {
     pub const UNKNOWN: &str = "not known yet";
     pub const DONE: &str = "That was the last main step. Press \u{201c}Continue\u{201d} to try things yourself. ";
     pub const LESSON_ENDS: &str = "This is the lesson's last step. ";
-    pub const TO_QUESTION: &str = "Question";
+    pub const TO_QUESTION: &str = "Go to the question";
     pub const DEEPER_FIRST: &str = "Or go deeper first.";
 }
 
@@ -189,6 +189,7 @@ pub mod opener {
     pub const FAULTS: &str = "What can be done to it";
     pub const PLAY: &str = "Play";
     pub const PAUSE: &str = "Pause";
+    pub const START: &str = "Start";
     pub const SEND: &str = "Send";
     pub const RESET: &str = "Start over";
     pub const TRY_AGAIN: &str = "Try again from the start";

@@ -4,14 +4,13 @@ import { test } from "node:test";
 import { THEMES, closeClean, everyNth, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
 import { tap } from "../support/input.mjs";
-import { LAYOUT_SCENES, controlsAreInReach, isOneTapAway } from "../support/layout.mjs";
+import { LAYOUT_SCENES, controlsAreInReach } from "../support/layout.mjs";
 import { readOn, showAnswer, walkSteps } from "../support/steps.mjs";
 import { animationFrames } from "../support/waiting.mjs";
 
 const lab = await useLab();
 
 async function answer(page) {
-  await isOneTapAway(page, ".ask-controls", "Question");
   await axeFindsNothing(page, page.url());
   await showAnswer(page, tap);
 }

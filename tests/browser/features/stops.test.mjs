@@ -17,17 +17,20 @@ const WINDOWS = [
   { window: [1440, 900], box: [967, 680] },
 ];
 const ONE_SCREEN_WIDTH_MAX = 1088;
+/** A picture above a question may give up the rest. */
+const BOX_HEIGHT_LEAST = 296;
 
 function problemsOf(stop, first, { window, box }) {
+  const yields = stop.hasQuestion && window[0] < window[1];
   const checks = {
     [`the picture is ${stop.overflow} px too high`]: stop.overflow <= 1,
-    [`the box is only ${stop.box}`]: stop.box[0] >= box[0] && stop.box[1] >= box[1],
+    [`the box is only ${stop.box}`]: stop.box[0] >= box[0] && stop.box[1] >= (yields ? BOX_HEIGHT_LEAST : box[1]),
     "the picture is out of view": stop.showsPicture,
     "the first line is out of view": stop.showsFirstLine,
     "the next button is out of view": stop.showsNext,
   };
   const ofOneScreen = {
-    [`the box went from ${first.box} to ${stop.box}`]: `${stop.box}` === `${first.box}`,
+    [`the box went from ${first.box} to ${stop.box}`]: yields || `${stop.box}` === `${first.box}`,
     "the next button moved": `${stop.next}` === `${first.next}`,
     [`the bar has ${stop.solidButtons} solid buttons`]: stop.solidButtons === 1,
     "the page scrolls": stop.pageOverflow <= 0,

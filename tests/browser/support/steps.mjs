@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { partsLoaded } from "../harness.mjs";
 import { click } from "./input.mjs";
 import { isStill } from "./stage.mjs";
-import { animationFrames } from "./waiting.mjs";
+import { animationFrames, layoutSettled } from "./waiting.mjs";
 
 /** The routes of the scene's steps, in the order in which the page lists them. */
 export async function stepRoutes(page, lists = ".beats") {
@@ -26,7 +26,25 @@ export async function goToStep(page, route) {
 
 const continueControl = (page) => page.locator(".beat-controls .continue");
 
-export const showAnswer = (page, press) => press(page.locator(".ask-controls button", { hasText: "Show me" }));
+/** On one screen, a toy waits until its scene's title has been read. Call it once the scene is on the page. */
+export async function startToy(page, press = click) {
+  if (await page.locator(".toy-start").isVisible()) await press(page.locator(".toy-start"));
+}
+
+export const isQuestionWaiting = async (page) => await page.locator('[data-question="waiting"]').count() > 0;
+
+/** Goes from a question's text to its controls, which may be a stop of their own on one screen. */
+export async function goToQuestion(page, press = click) {
+  await page.locator(".ask-controls").waitFor({ state: "attached" });
+  if (await page.locator(".bar-back").count() > 0) await layoutSettled(page);
+  if (await isQuestionWaiting(page)) await press(continueControl(page));
+  await page.locator(".ask-controls").waitFor();
+}
+
+export async function showAnswer(page, press) {
+  await goToQuestion(page, press);
+  await press(page.locator(".ask-controls button", { hasText: "Show me" }));
+}
 
 /**
  * Reads the open step to its end, so that "Continue" leads to the next step. `answer` deals with its question.
@@ -44,6 +62,7 @@ export async function readOn(page, press = click, answer = showAnswer) {
     if (isAsking) {
       wasAsked = true;
       await partsLoaded(page);
+      await goToQuestion(page, press);
       await answer(page, press);
       // The next paragraph starts by itself, but counts as unread until its first event is shown.
       await page.waitForFunction(() => document.querySelector(".beat.open .verdict")
@@ -77,6 +96,7 @@ export async function walkSteps(page, press, visit) {
       throw new Error([`${route} failed`, ...page.diary.errors].join("\n"), { cause });
     }
   };
+  await startToy(page, press);
   for (const route of path) await go(continueControl(page), route);
   await go(page.locator(".to-more"), cards);
   for (const route of extras) {

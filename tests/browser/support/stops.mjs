@@ -2,7 +2,7 @@
 import { partsLoaded } from "../harness.mjs";
 import { click } from "./input.mjs";
 import { isStill } from "./stage.mjs";
-import { showAnswer, stepRoutes } from "./steps.mjs";
+import { goToQuestion, isQuestionWaiting, showAnswer, startToy, stepRoutes } from "./steps.mjs";
 import { layoutSettled } from "./waiting.mjs";
 
 /** Waits until the run has stopped, and the picture and the text have too. */
@@ -12,19 +12,27 @@ export async function atRest(page) {
   await layoutSettled(page);
 }
 
-/** Starts at the opener. `visit` is called at rest at every stop, and at a question before it is answered. */
-export async function walkStops(page, visit, press = click) {
+/**
+ * Starts at the opener, or at an embed's first step. `visit` is called at rest at every stop, and at a question before
+ * `answer` deals with it.
+ */
+export async function walkStops(page, visit, press = click, answer = showAnswer) {
   const next = page.locator(".beat-controls .continue");
   const unread = page.locator(".beat.open .to-come");
-  for (const route of await stepRoutes(page, ".beats[aria-label=Steps]")) {
-    await press(next);
-    await page.locator(`.beat.open:has(> h2 a[href="${route}"]) .being-read`).waitFor();
+  const routes = await stepRoutes(page, ".beats[aria-label=Steps]");
+  await startToy(page, press);
+  for (const route of routes) {
+    const step = page.locator(`.beat.open:has(> h2 a[href="${route}"])`);
+    if (await step.count() === 0) await press(next);
+    await step.locator(".being-read").waitFor({ state: "attached" });
     for (let isLast = false; !isLast;) {
       await atRest(page);
       await visit();
       const before = await unread.count();
-      if (await page.locator(".answer-place").count() > 0) {
-        await showAnswer(page, press);
+      if (await isQuestionWaiting(page)) {
+        await goToQuestion(page, press);
+      } else if (await page.locator(".answer-place").count() > 0) {
+        await answer(page, press);
         await page.locator(".beat.open .verdict").waitFor({ state: "attached" });
       } else if (before > 0) {
         await press(next);
@@ -59,6 +67,7 @@ export function readStop() {
   return {
     // In a large window, a step's client code has half of the picture's side.
     box: [one(".stage-area:has(> .program)")?.clientWidth ?? right - left, bottom - top].map(Math.round),
+    hasQuestion: one(".beat.open .ask") !== undefined,
     overflow: picture.scrollHeight - picture.clientHeight,
     showsPicture: left >= 0 && right <= innerWidth + 1 && isUncovered(picture, { left, top, right, bottom }),
     showsFirstLine: isUncovered(text, line.getClientRects()[0]),
@@ -67,4 +76,24 @@ export function readStop() {
     solidButtons: solid.length,
     pageOverflow: document.documentElement.scrollHeight - innerHeight,
   };
+}
+
+/** Runs in the page. The lines and the controls inside these elements that a tap would miss, without any scrolling. */
+export function outOfReach(selector) {
+  const roots = [...document.querySelectorAll(selector)];
+  if (roots.length === 0) return [`there is no ${selector}`];
+  const isHit = (element, { left, top, right, bottom, width, height }) => width > 1 && height > 1
+    && [left + 4, (left + right) / 2, right - 4].every((x) =>
+      [top + 3, bottom - 3].every((y) => element.contains(document.elementFromPoint(x, y))));
+  const linesOf = (element) => {
+    const range = document.createRange();
+    range.selectNodeContents(element);
+    return [...range.getClientRects()].filter(({ width }) => width > 8);
+  };
+  const parts = roots.flatMap((root) => [root, ...root.querySelectorAll("*")]).filter((part) =>
+    part.matches("h1, p, button, input") && !part.matches(".note:empty, p *"));
+  return parts.filter((part) => {
+    const boxes = part.matches("button, input") ? [part.getBoundingClientRect()] : linesOf(part);
+    return boxes.length === 0 || !boxes.every((box) => isHit(part, box));
+  }).map((part) => part.textContent.trim() || part.outerHTML);
 }

@@ -109,12 +109,16 @@ fn Lesson(session: Session, scene: SceneId, text: Arc<SceneText>) -> impl IntoVi
         (steps.is_one_screen.get() && !only)
             .then(|| view! { <div class="scene-head"><Position steps is_listing/></div> })
     };
+    let has_title = move || !only && steps.current.get() == Step::Beat(0);
+    // A scene's lead is about its toy, which isn't here, so one screen has no room for it.
+    let hides_lead = move || only || steps.is_one_screen.get() && !scene.is_authored();
     view! {
         <div class="scene one-screen" class:is-single-step=only>
-            <article class="prose" class:one-step=steps.is_one_screen class:is-listing=is_listing>
+            <article class="prose" class:one-step=steps.is_one_screen class:is-listing=is_listing
+                class:has-title=has_title>
                 {head}
                 <h1 class:unseen=only>{title}</h1>
-                <p class="lead" hidden=only>{lead}</p>
+                <p class="lead" hidden=hides_lead>{lead}</p>
                 <StepList steps/>
             </article>
             {column}

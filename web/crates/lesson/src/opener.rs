@@ -3,6 +3,7 @@
 mod controls;
 mod faults;
 mod goal;
+mod introduction;
 mod play;
 mod toy;
 pub mod wires;
@@ -13,6 +14,7 @@ use kafka_lab_play::toy::GoalState;
 use leptos::prelude::*;
 
 pub use self::goal::goal_card;
+pub use self::introduction::Introduction;
 use web_platform::animation::wants_motion;
 use web_platform::build::IS_PRERENDER;
 use web_platform::content::OpenerText;

@@ -204,14 +204,8 @@ pub(crate) fn AnswerControls(
         web_widgets::scroll::look_at(".ask", ".ask");
     };
     on_change(move || playback.held.get(), point_here);
-    // On one screen the button is in view before the question is, and mustn't skip the text between them.
-    let check = move |_| {
-        if !untrack(nothing_chosen) {
-            playback.commit_answer();
-        } else if !web_widgets::one_screen::read_towards(".ask") {
-            playback.point_to_question();
-        }
-    };
+    on_change(move || candidate.get(), move |_| set_if_changed(is_told, false));
+    let check = move |_| if untrack(nothing_chosen) { playback.point_to_question() } else { playback.commit_answer() };
     view! {
         <div class="ask-controls">
             {given}
@@ -220,7 +214,7 @@ pub(crate) fn AnswerControls(
                 {say::COMMIT}
             </button>
             <button class="button-plain" type="button" on:click=move |_| on_skip.run(())>{say::SHOW_ME}</button>
-            <p class="note" role="status">
+            <p class="note" class:is-unanswered=nothing_chosen role="status">
                 {move || is_told.get().then(|| if nothing_chosen() { say::ANSWER_FIRST } else { say::CHECK_FIRST })}
             </p>
         </div>
@@ -383,6 +377,8 @@ pub(crate) fn VerdictView(lab: Lab, verdict: Verdict) -> impl IntoView {
         Some(_) if right => "verdict right",
         Some(_) => "verdict",
     };
+    // A second press on "Check answer" would hit whatever takes its place.
+    let is_checked = verdict.is_new && verdict.answer.is_some();
     let said = verdict.said.map(|said| spans(&said));
     let reply = (wrong.is_some() || said.is_some()).then(|| view! { <p>{wrong} {said}</p> });
     // The controls that were pressed have gone. A screen reader reads a focused group in order, unlike a live region.
@@ -390,7 +386,8 @@ pub(crate) fn VerdictView(lab: Lab, verdict: Verdict) -> impl IntoView {
         web_platform::focus::catch_focus(".verdict-place .verdict");
     }
     view! {
-        <div class=class role="group" tabindex="-1" aria-labelledby="verdict-first" aria-describedby="verdict-why">
+        <div class=class data-just-checked=is_checked role="group" tabindex="-1" aria-labelledby="verdict-first"
+            aria-describedby="verdict-why">
             <p class="verdict-first" id="verdict-first">{first} {number(verdict.actual)} "."</p>
             <div class="verdict-why" id="verdict-why">{reply} {because}</div>
             {web_widgets::contents::back_to_review()}

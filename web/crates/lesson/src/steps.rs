@@ -17,6 +17,7 @@ mod path;
 mod picture;
 mod position;
 mod program;
+mod question_stop;
 pub mod reading;
 mod standing;
 mod tools;
@@ -33,6 +34,7 @@ pub use self::column::StepList;
 pub use self::handling::Allowed;
 pub use self::more::MORE_STEP;
 pub use self::position::Position;
+use self::question_stop::QuestionStop;
 use self::reading::Stretch;
 pub use self::tools::LessonTools;
 use web_platform::content::{BeatText, PartHead, SceneText};
@@ -85,6 +87,10 @@ pub struct Steps {
     /// The client code is shown beside the picture instead of in the prose.
     is_program_beside: RwSignal<bool>,
     pub is_one_screen: Signal<bool>,
+    /// What one screen shows of the open step's question.
+    question_stop: RwSignal<Option<QuestionStop>>,
+    /// The reader has gone on from the text before the question.
+    is_past_text: RwSignal<bool>,
     /// The reader is going back, so the next step to open starts at its last stop.
     opens_at_end: StoredValue<bool>,
     /// The page has both the text that sets a goal and the handles to reach it.
@@ -117,6 +123,8 @@ impl Steps {
             rerun_branch: RwSignal::new(None),
             is_program_beside: RwSignal::new(false),
             is_one_screen: use_one_screen(),
+            question_stop: RwSignal::new(None),
+            is_past_text: RwSignal::new(false),
             opens_at_end: StoredValue::new(false),
             has_goals: RwSignal::new(false),
         };
@@ -205,6 +213,8 @@ impl Steps {
     fn open_beat(self, beat: usize, plays: bool) {
         self.stays_at_heading.set_value(!plays);
         let asking = untrack(move || self.is_asking(beat));
+        // Whoever tries a question again has read its text.
+        set_if_changed(self.is_past_text, asking && !plays && untrack(move || self.first_answer(beat)).is_some());
         if (self.asks(beat) || self.opens_at_end.get_value()) && !asking {
             self.is_answer_new.set_value(false);
             let end = self.stretch(beat, |stretch| stretch.stop(stretch.len()));
@@ -295,6 +305,7 @@ impl Steps {
         if let Some(asks_at) = asks_at {
             self.lab.back_to_lesson();
             self.lab.playback.seek(asks_at);
+            self.leave_text();
         }
         asks_at.is_some()
     }
@@ -302,7 +313,9 @@ impl Steps {
     /// Leads to the question's controls; false if nothing is asked. To go on, one answers it or asks to be shown.
     fn point_to_question(self, beat: usize) -> bool {
         let asking = untrack(move || self.is_asking(beat));
-        if asking {
+        if untrack(|| self.is_question_waiting()) {
+            self.leave_text();
+        } else if asking {
             if untrack(|| self.shows_rerun()) {
                 self.lab.back_to_lesson();
             }

@@ -4,7 +4,7 @@ use leptos::html::Div;
 use leptos::prelude::*;
 use web_sys::Element;
 
-use web_platform::dom::{bounds_of, find, find_all, matches_media, observe_scrolling, observe_size};
+use web_platform::dom::{find, find_all, matches_media, observe_scrolling, observe_size};
 use web_platform::events::use_window_event;
 use web_platform::signals::set_if_changed;
 use web_platform::words::scene as words;
@@ -51,18 +51,6 @@ fn turn_page(pages: i32) {
         let page_px = (text.client_height() - OVERLAP_PX).max(OVERLAP_PX / 2);
         text.set_scroll_top(text.scroll_top() + pages * page_px);
     }
-}
-
-/// Turns the page if there is unread text before this element, and returns whether there was.
-#[must_use]
-pub fn read_towards(selector: &str) -> bool {
-    let is_further = text_area()
-        .zip(bounds_of(selector))
-        .is_some_and(|(text, target)| target.top() > text.get_bounding_client_rect().bottom());
-    if is_further {
-        turn_page(1);
-    }
-    is_further
 }
 
 /// Goes at the end of the text. It shows that there is more, and turns the page for those who can't scroll it.

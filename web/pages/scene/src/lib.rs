@@ -9,7 +9,7 @@ use leptos::prelude::*;
 use web_drawing::host::Carried;
 use web_drawing::sentence::with_identifiers;
 use web_lesson::loading::loaded;
-use web_lesson::opener::{Opener, goal_card};
+use web_lesson::opener::{Introduction, Opener, goal_card};
 use web_lesson::picture_column::{PictureColumn, StageOverride};
 use web_lesson::practice::CommandCluster;
 use web_lesson::steps::{LessonTools, Position, Step, StepList, Steps};
@@ -46,6 +46,7 @@ fn Lesson(scene: SceneId, text: Arc<SceneText>, route: Signal<Route>) -> impl In
     let lab = Lab::new(&text.script);
     let (title, lead) = (text.title.clone(), text.lead.clone());
     let (opener, opener_text) = (Opener::new(false), StoredValue::new(text.opener.clone()));
+    let introduction = Introduction::new(opener);
     let terms = text.terms();
     let steps = Steps::new(lab, scene, text, route);
     steps.read_along();
@@ -82,7 +83,7 @@ fn Lesson(scene: SceneId, text: Arc<SceneText>, route: Signal<Route>) -> impl In
                 </div>
                 <h1 tabindex="-1">{title}</h1>
                 <p class="lead">{with_identifiers(&lead)}</p>
-                {move || shown_opener().map(|text| goal_card(opener, &text))}
+                {move || shown_opener().map(|text| (introduction.start_button(), goal_card(opener, &text)))}
                 <StepList steps/>
             </article>
             {move || { provide_context(carried); column() }}

@@ -56,6 +56,7 @@ impl Steps {
         };
         self.save_answer(beat, saved);
         self.is_answer_new.set_value(true);
+        self.leave_text();
         self.lab.playback.withdraw_question();
         self.read(beat, piece);
         // What is said to the answer, and the way on.

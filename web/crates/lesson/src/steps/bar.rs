@@ -2,6 +2,7 @@
 
 use leptos::prelude::*;
 
+use super::question_stop::QuestionStop;
 use super::{Step, Steps};
 use web_platform::links::navigate;
 use web_platform::words::scene as words;
@@ -36,8 +37,14 @@ impl Steps {
             self.stretch(beat, |stretch| stretch.stop(piece))
         };
         let earlier_step = move || self.route_of(self.beside(step).0?);
+        let is_at_question_stop = move || {
+            let is_asking = matches!(step, Step::Beat(beat) if self.is_asking(beat));
+            is_asking && self.question_stop.get() == Some(QuestionStop::Alone)
+        };
         let go_back = move || {
-            if let Some(stop) = untrack(earlier_stop) {
+            if untrack(is_at_question_stop) {
+                self.is_past_text.set(false);
+            } else if let Some(stop) = untrack(earlier_stop) {
                 self.lab.back_to_lesson();
                 self.hold_for_question();
                 self.lab.playback.seek(stop);
@@ -46,7 +53,7 @@ impl Steps {
                 navigate(&route);
             }
         };
-        let is_enabled = move || earlier_stop().is_some() || earlier_step().is_some();
+        let is_enabled = move || is_at_question_stop() || earlier_stop().is_some() || earlier_step().is_some();
         let button = move || guarded_button("button bar-back", words::STOP_BACK, is_enabled, go_back);
         (move || self.is_one_screen.get().then(button)).into_any()
     }

@@ -32,7 +32,6 @@ use web_platform::words::{
 use web_widgets::contents::next_button;
 use web_widgets::one_screen::{TextCues, rewind_text};
 use web_widgets::scroll::look_ahead;
-use web_widgets::shortcut::Shortcuts;
 
 const BEING_READ: &str = ".beat.open .piece.being-read";
 
@@ -257,7 +256,7 @@ fn asked(steps: Steps, index: usize, asking: Memo<bool>) -> Option<AnyView> {
     } else if asking.get_untracked() && !steps.stays_at_heading.get_value() {
         focus_question();
     }
-    on_change(move || is_there.get(), |_| focus_question());
+    on_change(move || (is_there.get(), steps.is_question_waiting()), |_| focus_question());
     // One answer replaces another when a presentation ends.
     let saved = Memo::new(move |_| steps.answer(index));
     // The question is about the lesson's run, so it can't be answered on a rerun.
@@ -294,17 +293,14 @@ fn focus_question() {
 chunk! { panels:
 fn answer_to(steps: Steps, index: usize) -> AnyView {
     let on_skip = move |()| steps.judge(index, None);
-    steps.ask(index).map(|question| {
-        view! {
-            <AnswerControls playback=steps.lab.playback question on_skip/>
-            <Shortcuts to=&[(words::TO_QUESTION, ".ask-controls")]/>
-        }
-    }).into_any()
+    steps.fit_question(index);
+    steps.ask(index).map(|question| view! { <AnswerControls playback=steps.lab.playback question on_skip/> }).into_any()
 }
 }
 
 chunk! { panels:
 fn verdict_of(steps: Steps, index: usize) -> AnyView {
+    steps.fit_question(index);
     steps.saved_verdict(index).map(|verdict| view! { <VerdictView lab=steps.lab verdict/> }).into_any()
 }
 }
@@ -318,6 +314,9 @@ fn next_scene(steps: Steps) -> Option<AnyView> {
 fn continue_label(steps: Steps, index: usize, is_asking: bool) -> String {
     if steps.is_experimenting() {
         return RESUME.to_owned();
+    }
+    if steps.is_question_waiting() {
+        return words::TO_QUESTION.to_owned();
     }
     if steps.is_extra(Step::Beat(index)) && !steps.is_to_come(index) {
         return words::TO_CARDS.to_owned();
