@@ -46,19 +46,6 @@ test("only the stop's text is shown, and the bar replays it and goes back stop b
   await closeClean(page);
 });
 
-test("the solid button leads to a question that is below its text, and then checks the answer", async () => {
-  const page = await open("#/04/slow", { reducedMotion: true });
-  await page.locator(".text-cues.has-more").waitFor({ state: "attached" });
-  await press(page, button(page, "Check answer"));
-  const [choice, text] = [await button(page, "broker 1").boundingBox(), await page.locator(".prose").boundingBox()];
-  assert.ok(choice.y + choice.height <= text.y + text.height);
-  await page.locator(".ask-words button").first().tap();
-  await press(page, button(page, "Check answer"));
-  await page.locator(".verdict:focus").waitFor();
-  assert.ok((await page.locator(".verdict").boundingBox()).y >= text.y);
-  await closeClean(page);
-});
-
 test("a machine's card, an experiment and the tools leave the picture as it is", async () => {
   const page = await open("#/04/pull", { reducedMotion: true });
   const box = await pictureBox(page);

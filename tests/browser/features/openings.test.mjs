@@ -133,6 +133,8 @@ test("on a phone, each toy is one screen with its controls and its goal, and a d
     await page.locator(`.beats a[href*="#/${scene}/"]`).first().waitFor({ state: "attached" });
     await page.locator(".toy-box .picture svg text").first().waitFor();
     await partsLoaded(page);
+    await page.getByRole("button", { name: "Start", exact: true }).tap();
+    await page.locator(".continue").tap({ trial: true });
     await layoutSettled(page);
     const hidden = await page.evaluate(() => {
       const parts = document.querySelectorAll(".toy :is(input, .button), .toy-demo, .toy-tasks, .toy-note, .continue");

@@ -10,6 +10,8 @@ import { atRest, outOfReach, readStop, walkStops } from "../support/stops.mjs";
 const lab = await useLab();
 const open = (route, viewport) => lab.open(route, { viewport, reducedMotion: true, inside: false });
 
+/** Its link to the event is only shown with the tools. */
+const VERDICT = ".verdict p:not(.verdict-event)";
 const COLUMN = { width: 680, height: 700 };
 /** Without LAB_FULL, only the samples are walked. */
 const PLACES = [
@@ -51,7 +53,7 @@ for (const { name, viewport, sample, isEmbed } of PLACES) {
         const { hasQuestion, showsPicture, overflow } = await page.evaluate(readStop);
         if (!hasQuestion) return;
         if (!showsPicture || overflow > 1) note("the picture", [`is covered, or ${overflow} px too high`]);
-        await reach(await page.locator(".verdict").count() > 0 ? ".verdict" : ".ask");
+        await reach(await page.locator(".verdict").count() > 0 ? VERDICT : ".ask");
       };
       await walkStops(page, visit, click, (page) => {
         questions += 1;
@@ -93,6 +95,6 @@ test("a question's own stop leads back to its text, keeps its verdict, and opens
   await check.dblclick({ delay: 50 });
   await atRest(page);
   assert.equal(new URL(page.url()).hash, "#/04/slow");
-  assert.deepEqual(await page.evaluate(outOfReach, ".verdict"), []);
+  assert.deepEqual(await page.evaluate(outOfReach, VERDICT), []);
   await closeClean(page);
 });

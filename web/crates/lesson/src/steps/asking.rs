@@ -59,8 +59,10 @@ impl Steps {
         self.leave_text();
         self.lab.playback.withdraw_question();
         self.read(beat, piece);
-        // What is said to the answer, and the way on.
-        look_at(".ask", ".beat.open");
+        // What is said to the answer, and the way on. On one screen, the text starts with that.
+        if !self.is_one_screen.get_untracked() {
+            look_at(".ask", ".beat.open");
+        }
     }
 
     fn quantity(self, beat: usize) -> Option<Quantity> {
