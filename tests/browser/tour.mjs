@@ -5,6 +5,7 @@ import { join } from "node:path";
 
 import { ROOT, SIZES, THEMES, launch, openPage, startSite } from "./harness.mjs";
 import { isStill } from "./support/stage.mjs";
+import { startToy } from "./support/steps.mjs";
 import { layoutSettled } from "./support/waiting.mjs";
 
 const words = process.argv.slice(2);
@@ -40,6 +41,7 @@ async function watchAll(page, shoot) {
 
 async function tour(page, shoot) {
   await shoot();
+  await startToy(page, press);
   const opening = page.locator(".toy-demo");
   await press(opening);
   await page.locator(".toy-goal.is-won").waitFor();
@@ -52,7 +54,7 @@ async function tour(page, shoot) {
     await shoot();
     await watchAll(page, shoot);
     const card = page.locator(".extra").nth(cardsOpened);
-    if (await page.locator(".ask-controls").count() > 0) await answer(page);
+    if (await page.locator(".ask-controls").isVisible()) await answer(page);
     else if (await more.count() > 0) await press(more);
     else if (await card.count() > 0) await press(card).then(() => { cardsOpened += 1; });
     else if (await on.count() > 0) await press(on);

@@ -4,6 +4,7 @@ import { describe, test } from "node:test";
 
 import { closeClean, useLab } from "../harness.mjs";
 import { isStill, moment } from "../support/stage.mjs";
+import { goToQuestion } from "../support/steps.mjs";
 
 const lab = await useLab();
 
@@ -58,7 +59,7 @@ describe("a question about brokers", () => {
   };
   const ask = async (route, options) => {
     const page = await lab.open(route, options);
-    await page.locator(".ask-controls").waitFor();
+    await goToQuestion(page);
     await name(page, 3).waitFor();
     return page;
   };
@@ -159,6 +160,7 @@ describe("a question about what comes of a record", () => {
 
   test("by the words beside it, on a phone", async () => {
     const page = await lab.open("#/05/cost", { width: 390, reducedMotion: true });
+    await goToQuestion(page);
     await page.locator(".ask-controls").getByRole("button", { name: "It fails" }).tap();
     await page.getByRole("button", { name: "Check answer" }).tap();
     await verdict(page).waitFor();
@@ -251,6 +253,7 @@ describe("the question of the second beat's mark", () => {
 
   test("by touch, on a phone", async () => {
     const page = await openQuestion({ width: 390 });
+    await goToQuestion(page);
     const before = (await marks(page))[0];
     for (let press = 0; press < 3; press += 1) await more(page).tap();
     await page.getByRole("button", { name: "Check answer" }).tap();
