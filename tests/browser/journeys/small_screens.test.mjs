@@ -15,8 +15,8 @@ const VERDICT = ".verdict p:not(.verdict-event)";
 const COLUMN = { width: 680, height: 700 };
 /** Without LAB_FULL, only the samples are walked. */
 const PLACES = [
-  { name: "390 x 664", viewport: SHORT_PHONE, sample: "04" },
-  { name: "360 x 640", viewport: { width: 360, height: 640 }, sample: "08" },
+  { name: "390 x 664", viewport: SHORT_PHONE, sample: "05" },
+  { name: "360 x 640", viewport: { width: 360, height: 640 }, sample: "07" },
   { name: "680 x 700", viewport: COLUMN },
   { name: "an embed of 680 x 700", viewport: COLUMN, isEmbed: true },
 ];
