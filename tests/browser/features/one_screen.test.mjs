@@ -75,7 +75,7 @@ test("an attack's failure is shown with the code", async () => {
 });
 
 test("a narrow embed is the same card, and leaves the wheel to its host", async (t) => {
-  const html = `<kafka-lab scene="04" beat="slow" panels="prose"></kafka-lab><div style="height: 3000px"></div>`;
+  const html = `<kafka-lab scene="05" beat="floor" panels="prose"></kafka-lab><div style="height: 3000px"></div>`;
   const { page, frame } = await openEmbed(t, lab, html, 390);
   await atRest(frame);
   const stop = await frame.evaluate(readStop);
