@@ -45,14 +45,10 @@ pub struct Shop {
     pub gains: String,
     /// The label of the button that plays on from [`Shop::TROUBLE`].
     pub trouble: Option<String>,
-    /// What a phone has no room to draw: [`Shop::CONTROLLERS`], or consumers whose names start with this.
-    #[serde(default)]
-    pub phone_omits: Vec<String>,
     pub script: CaptionedScript,
 }
 
 impl Shop {
-    pub const CONTROLLERS: &'static str = "controllers";
     pub const ARRIVAL: &'static str = "arrival";
     pub const TROUBLE: &'static str = "trouble";
 }

@@ -9,7 +9,8 @@ use kafka_lab_sim::timeline::Run;
 
 use super::{assert_legible, assert_played_whole, finish, first_levels, real_seconds};
 use crate::content_tests::file;
-use web_drawing::pictures::cluster::legibility::{assert_legible_at, fits};
+use web_drawing::pictures::cluster::folded;
+use web_drawing::pictures::cluster::legibility::{assert_legible_at, records_in_view};
 use web_platform::content::SceneText;
 use web_platform::course::SceneId;
 use web_shop::lineup::Lineup;
@@ -40,15 +41,26 @@ fn size(Picture { frame, .. }: &Picture) -> [usize; 4] {
     [state.brokers.len(), state.controllers.len(), replicas, state.clients().count()]
 }
 
+/// On a phone it is whole, and has records of the topic that its caption is about.
+fn assert_shows_its_log(Picture { frame, pins, .. }: &Picture) {
+    let logs = || frame.state.brokers.iter().flat_map(|broker| &broker.replicas);
+    let is_named = |topic: &&str| {
+        frame.caption.contains(topic.trim_end_matches('s')) && logs().any(|log| log.partition.topic.as_str() == *topic)
+    };
+    let topic = ["prices", "receipts"].into_iter().find(is_named).unwrap_or("orders");
+    let drawn = folded(frame, pins, PHONE_BOX);
+    let records = records_in_view(&drawn, pins, PHONE_BOX);
+    assert!(records.get(topic).is_some_and(|records| *records >= 4), "{records:?} under “{}”", frame.caption);
+    assert_legible_at(&drawn, pins, &[PHONE_BOX]);
+}
+
 /// Returns the first picture and the last.
 fn check(shop: &Shop, previous: Option<&Shop>, scene: SceneId, lineup: Lineup) -> [Picture; 2] {
     let mut playthrough = Playthrough::new(&shop.script.script(), &lineup.compile().unwrap());
     let run = finish(|| playthrough.step());
     assert_played_whole(&shop.script, &run);
     let scope = Scope { scene, terms: file::<SceneText>(&SceneText::file(&shop.scene)).terms() };
-    let (mut replay, mut runs) =
-        Replay::new(&shop.script, Judgement { run, harm: None, blamed: vec![] }, lineup, scope);
-    replay.phone_omits.clone_from(&shop.phone_omits);
+    let (replay, mut runs) = Replay::new(&shop.script, Judgement { run, harm: None, blamed: vec![] }, lineup, scope);
     assert!(real_seconds(&replay) <= 30.0, "{scene}");
     assert_eq!(replay.trouble_ms.is_some(), shop.trouble.is_some(), "{scene}");
     let calm_ms = replay.trouble_ms.unwrap_or(replay.end_ms);
@@ -67,9 +79,7 @@ fn check(shop: &Shop, previous: Option<&Shop>, scene: SceneId, lineup: Lineup) -
     [&calm[0], last, &end].into_iter().for_each(assert_legible);
     let troubled = (calm_ms..replay.end_ms).step_by(800).map(|ms| replay.picture(&mut runs, ms));
     for picture in calm.iter().cloned().chain(troubled).chain([end.clone()]) {
-        let Picture { frame, pins, .. } = replay.for_phone(picture);
-        assert!(fits(&frame, &pins, PHONE_BOX), "{scene} is too high for a phone: {}", frame.caption);
-        assert_legible_at(&frame, &pins, &[PHONE_BOX]);
+        assert_shows_its_log(&replay.for_phone(picture));
     }
     assert!(!last.frame.state.producers[0].connections.is_empty(), "{scene}: checkout has no wire");
     let troubles = [last, &end].map(|it| shows_trouble(&shop.scene, it));

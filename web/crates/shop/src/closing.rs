@@ -59,9 +59,7 @@ fn running(shop: Shop, scope: Scope) -> AnyView {
 fn playing(shop: &Shop, run: Arc<Run>, lineup: Lineup, scope: Scope) -> AnyView {
     let blamed = Vec::from_iter(run.end().failed_decision().map(|call| call.question.part()));
     let judgement = Judgement { harm: Harm::of_cut_run(&run), run, blamed };
-    let (mut replay, runs) = Replay::new(&shop.script, judgement, lineup, scope);
-    replay.phone_omits.clone_from(&shop.phone_omits);
-    let player = Player::new((replay, runs));
+    let player = Player::new(Replay::new(&shop.script, judgement, lineup, scope));
     let trouble_ms = player.replay.read_value().trouble_ms;
     player.play_to(trouble_ms.map_or(player.clock.end_ms, |ms| ms as f64));
     let upcoming = Memo::new(move |_| trouble_ms.filter(|ms| player.now_ms() <= *ms));

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use kafka_lab_analysis::mentions::Mentions;
 use kafka_lab_analysis::summary::Counts;
 use kafka_lab_content::shop::{CaptionedScript, Shop};
 use kafka_lab_model::ids::{Endpoint, PartitionId};
@@ -54,8 +55,6 @@ pub struct Replay {
     /// At the harm, if there is one.
     pub end_ms: i64,
     pub trouble_ms: Option<i64>,
-    /// As [`Shop::phone_omits`].
-    pub phone_omits: Vec<String>,
     arrival_ms: i64,
     scope: Scope,
     captions: Vec<(i64, String)>,
@@ -81,19 +80,8 @@ impl Replay {
         let calls = calls.map(|call| (runs.time_after(call.moment).unwrap_or(-LIT_MS), call)).collect();
         let (trouble_ms, arrival_ms) = (time_of(Shop::TROUBLE).map(|ms| ms - 1), time_of(Shop::ARRIVAL).unwrap_or(0));
         let writes = writes(&judgement.run);
-        let replay = Replay {
-            writes,
-            judgement,
-            lineup,
-            end_ms,
-            trouble_ms,
-            phone_omits: Vec::new(),
-            arrival_ms,
-            scope,
-            captions,
-            calls,
-            mistake,
-        };
+        let replay =
+            Replay { judgement, lineup, end_ms, trouble_ms, arrival_ms, scope, captions, calls, writes, mistake };
         (replay, runs)
     }
 
@@ -123,6 +111,10 @@ impl Replay {
             Some(harm) => harm.text.replace('`', ""),
             None => self.captions.iter().rfind(|(at, _)| *at <= ms).map(|(_, text)| text.clone()).unwrap_or_default(),
         };
+        let mentions = self.mentions(&frame);
+        if let Some(lesson) = &mut frame.state.lesson {
+            lesson.mentions = mentions;
+        }
         // A record that stopped halfway would seem not to have arrived.
         frame.transfers.retain(|_| ms < self.end_ms && Some(ms) != self.trouble_ms);
         let parts = Part::ALL.into_iter().filter(|part| self.has_arrived(*part, ms));
@@ -138,18 +130,25 @@ impl Replay {
         Picture { frame: Arc::new(frame), pins, counts: snapshot.counts }
     }
 
-    /// A phone has no room for a whole closing shop. It only gets the badges that the scene adds.
+    /// A phone only has room for the badges that the scene adds.
     pub fn for_phone(&self, mut picture: Picture) -> Picture {
         picture.pins.retain(|pin| {
             let part = pin.id.map_or(Part::ApplyRecord, |id| Part::ALL[id]);
             part.scene() == self.scope.scene.name() || pin.badge.kind == Kind::Faulty
         });
-        let state = &mut Arc::make_mut(&mut picture.frame).state;
-        for name in &self.phone_omits {
-            state.controllers.retain(|_| name != Shop::CONTROLLERS);
-            state.groups.retain(|group| !group.members.iter().any(|member| member.node.name.starts_with(name)));
-        }
         picture
+    }
+
+    /// The caption's words, and the topics that it is about. “Each receipt” names `receipts`, and a caption that names
+    /// none is about the first producer's.
+    fn mentions(&self, frame: &ClusterFrame) -> Mentions {
+        let (said, rows) = (Mentions::new(&frame.caption), frame.state.brokers.iter().flat_map(|it| &it.replicas));
+        let topics = rows.map(|row| row.partition.topic.as_str());
+        let mut topics: Vec<_> = topics.filter(|topic| said.includes(topic.trim_end_matches('s'))).collect();
+        if topics.is_empty() {
+            topics.extend(self.writes.first().map(|(_, partition)| partition.topic.as_str()));
+        }
+        Mentions::new(&format!("{} {}", frame.caption, topics.join(" ")))
     }
 
     fn has_arrived(&self, part: Part, ms: i64) -> bool {

@@ -79,7 +79,9 @@ pub fn stage(player: Player, heading: String, action: AnyView) -> AnyView {
     let (pins, counts) = (Memo::new(move |_| picture.read().pins.clone()), Memo::new(move |_| picture.read().counts));
     view! {
         <div class="shop-head"><h2>{heading}</h2><Counters counts/></div>
-        <div class="stage-area"><ClusterView frame pins on_select playing=clock.playing selects_records=true/></div>
+        <div class="stage-area">
+            <ClusterView frame pins on_select playing=clock.playing selects_records=true folds=true/>
+        </div>
         {record_popover(record, logs)}
         {move || selected()}
         <div class="shop-transport">{play_button(clock)} {scrubber(clock, ().into_any())} {action}</div>

@@ -1,6 +1,6 @@
 //! The check that tests apply to a cluster's picture.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kafka_lab_picture::cluster::{ClusterFrame, Entity};
 
@@ -31,10 +31,20 @@ pub fn assert_legible_at(frame: &ClusterFrame, pins: &[Pin], sizes: &[(f64, f64)
     sizes.iter().for_each(|size| assert_legible(frame, &Layout::with_pins(&frame.state, *size, false, pins)));
 }
 
-/// Whether the whole picture is in a box of this size.
+/// Each topic that is drawn in a box of this size, with the fewest records that one of its replicas has room for. It is
+/// empty if the picture is higher than the box.
 #[must_use]
-pub fn fits(frame: &ClusterFrame, pins: &[Pin], size: (f64, f64)) -> bool {
-    Layout::with_pins(&frame.state, size, false, pins).bounds.height <= size.1
+pub fn records_in_view(frame: &ClusterFrame, pins: &[Pin], size: (f64, f64)) -> BTreeMap<String, i64> {
+    let (layout, mut topics) = (Layout::with_pins(&frame.state, size, false, pins), BTreeMap::new());
+    for broker in frame.state.brokers.iter().filter(|_| layout.bounds.height <= size.1) {
+        for row in &broker.replicas {
+            let tile = layout.card(broker.node.entity).and_then(|card| card.tile(row.partition));
+            let records = tile.map_or(0, |tile| tile.window.end - tile.window.start);
+            let fewest = topics.entry(row.partition.topic.as_str().to_owned()).or_insert(records);
+            *fewest = records.min(*fewest);
+        }
+    }
+    topics
 }
 
 /// # Panics

@@ -6,6 +6,7 @@
 mod buttons;
 mod changes;
 mod controller;
+mod folding;
 mod layers;
 mod layout;
 pub mod legibility;
@@ -15,6 +16,7 @@ mod turns;
 mod view;
 
 pub use controller::Selection;
+pub use folding::folded;
 pub use kafka_lab_picture::cluster::Entity;
 pub use layout::Pin;
 pub(crate) use layout::tone_class;

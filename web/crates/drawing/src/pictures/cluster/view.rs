@@ -8,6 +8,7 @@ use leptos::prelude::*;
 use web_platform::build::IS_BROWSER;
 
 use super::controller::{ClusterController, Selection};
+use super::folding::folded;
 use super::layout::Pin;
 use super::turns::{Turn, Turns};
 use crate::caption::{caption_links, publish_caption};
@@ -29,6 +30,9 @@ pub fn ClusterView(
     /// Only logs have buttons.
     #[prop(optional)]
     selects_records: bool,
+    /// In a small box, whatever the caption isn't about is [`folded`].
+    #[prop(optional)]
+    folds: bool,
     #[prop(into)] playing: Signal<bool>,
     /// For a run that follows the wall clock. Records then move by this, and all else waits for its [`Turn`].
     #[prop(optional, into)]
@@ -51,7 +55,9 @@ pub fn ClusterView(
         let (frame, selected, Some(size)) = (frame.get(), selected.get(), host.size.get()) else { return };
         let (now, mut controller) = (clock.map_or(frame.now, |clock| clock.get()), controller.write_value());
         controller.selected = selected;
-        controller.prepare(&frame, &pins.read(), (size.width.max(WIDTH_PX_MIN), size.height), turns);
+        let (pins, size) = (pins.read(), (size.width.max(WIDTH_PX_MIN), size.height));
+        let frame = if folds { folded(&frame, &pins, size) } else { frame };
+        controller.prepare(&frame, &pins, size, turns);
         host.update(|surface| controller.draw(surface, now, turns));
     });
     let on_press = Callback::new(move |press| {
