@@ -35,26 +35,23 @@ pub(super) fn step(step: Step, (peak, speed): (u64, u64)) -> (&'static str, Stri
     let (heading, text): (_, &str) = match step {
         Step::Topic => (
             "Store the orders",
-            "Add a topic. Then connect checkout to it: drag checkout's round handle onto the topic, or press the \
-             handle and then the topic.",
+            "Add a topic. Then drag checkout's round handle onto it, or press the handle and then the topic.",
         ),
         Step::Consumer => (
             "Get them into the ledger",
-            "A topic only stores orders, so something has to read them. Add a consumer. Connect the topic to the \
-             consumer, and the consumer to the ledger.",
+            "A topic only stores orders. Add a consumer, and connect the topic to it, and it to the ledger.",
         ),
         Step::Estimate => (
             "Work out the size",
             &format!(
-                "At the peak, checkout sends {peak} orders a second, but one consumer can only write {speed}. What is \
-                 the smallest number of consumers that can keep up?"
+                "Checkout sends up to {peak} orders a second, and a consumer writes {speed}. How many consumers does \
+                 that take?"
             ),
         ),
         Step::Size => (
             "Make it keep up",
             &format!(
-                "{peak} divided by {speed} rounds up to {needed}. Select the consumer group and give it at least that \
-                 many. Only one of them can read each partition, so the topic needs at least as many partitions."
+                "Select the group, and give it at least {needed} consumers. Each needs its own partition of the topic."
             ),
         ),
         Step::Crash => (
@@ -64,24 +61,20 @@ pub(super) fn step(step: Step, (peak, speed): (u64, u64)) -> (&'static str, Stri
         ),
         Step::Attack => (
             "Try to break it",
-            "Your crash came at just one moment. Press \u{201c}Attack this design\u{201d}, and the lab will crash \
-             brokers and consumers at the worst ones.",
+            "Your crash came at just one moment. Press \u{201c}Attack this design\u{201d} to try the worst ones.",
         ),
         Step::Watch => (
             "Watch a promise break",
-            "Each red number is a broken promise, pinned where the harm shows. Press one on the drawing, and watch \
-             the replay to its end.",
+            "Each red number is a broken promise. Press one on the drawing, and watch the replay to its end.",
         ),
         Step::Repair => (
             "Keep every promise",
-            "Turn a knob and attack again, until nothing breaks. If you get stuck, select a broken promise, and name \
-             its cause or ask for a hint.",
+            "Change a setting and attack again, until nothing breaks. Select a broken promise for a hint.",
         ),
         Step::Defend => ("Defend your design", "Every promise is kept, but there is more than one way to keep them."),
         Step::Adapt => (
             "Meet the surprise",
-            "Production is never quite what the brief said. Find out what breaks now, repair it, and attack again. \
-             This part isn't scored.",
+            "Find out what breaks in production, repair it, and attack again. This part isn't scored.",
         ),
     };
     (heading, text.to_owned())

@@ -155,7 +155,7 @@ export class Panel {
   #expectedRequest() {
     const scene = hasScript(this.#element) ? "sandbox" : this.#element.getAttribute("scene");
     const isDrillList = scene === "drills" && !this.#element.getAttribute("beat");
-    const growsWithContent = scene === "09" || scene === "incidents" || isDrillList;
+    const growsWithContent = scene === "incidents" || isDrillList;
     return { height: growsWithContent ? HEIGHT_MIN_PX : USUAL_HEIGHT_PX, flexible: true };
   }
 

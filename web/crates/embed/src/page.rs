@@ -191,6 +191,7 @@ impl View {
             | View::Scenario(..)
             | View::Sandbox
             | View::Visit
+            | View::Canvas
             | View::Checker
             | View::Segments
             | View::OpeningDay

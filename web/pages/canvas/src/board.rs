@@ -314,7 +314,8 @@ impl Board {
         self.launched.set(is_launched.then(|| Arc::clone(&system)));
         self.save();
         self.attack();
-        if is_launched {
+        // On a narrow screen, a show would scroll the surprise away before it has been read.
+        if is_launched && shown_strip().is_none() {
             self.start_show();
         }
     }

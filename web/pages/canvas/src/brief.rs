@@ -26,7 +26,7 @@ pub(super) fn BriefColumn(board: Board) -> impl IntoView {
     let (surprise, heading) = (board.opened.get_value().brief.surprise, Memo::new(move |_| board.heading()));
     let surprise = move || surprise.clone().filter(|_| board.is_surprised.get()).map(|told| surprised(board, told));
     let audit = (board.host.is_none() && board.opened.read_value().slug == OWN)
-        .then(|| view! { <p><a class="button" href=href(&Route::Audit)>{words::TO_AUDIT}</a></p> });
+        .then(|| view! { <p class="canvas-rest"><a class="button" href=href(&Route::Audit)>{words::TO_AUDIT}</a></p> });
     let is_guided = board.opened.read_value().is_guided();
     // The surprise needs its room.
     let lead = move || match board.is_surprised.get() {
@@ -34,13 +34,22 @@ pub(super) fn BriefColumn(board: Board) -> impl IntoView {
             <details><summary>{words::THE_BRIEF}</summary><p class="lead">{heading.read()[1].clone()}</p></details>
         }
         .into_any(),
-        false => view! { <p class="lead">{heading.read()[1].clone()}</p> }.into_any(),
+        false => {
+            let [_, mut task] = heading.get();
+            let rest = task.split_off(task.find(". ").map_or(task.len(), |end| end + 1));
+            view! { <p class="lead">{task}<span class="canvas-rest">{rest}</span></p> }.into_any()
+        }
     };
+    // A narrow screen starts with the title and the first sentence.
+    let is_whole = RwSignal::new(false);
     view! {
         <div class="canvas-brief">
-            <div class="canvas-intro">
+            <div class="canvas-intro" class:is-whole=move || is_whole.get()>
                 <Phases board/>
                 <h2 class="canvas-title" tabindex="-1">{move || heading.read()[0].clone()}</h2>
+                <button class="button-plain canvas-unfold" type="button"
+                    aria-expanded=move || is_whole.get().to_string()
+                    on:click=move |_| is_whole.set(!is_whole.get_untracked())>{words::THE_BRIEF}</button>
                 {move || lead()}
                 {(!is_guided).then(|| view! { <Summary board/> })}
                 {board.host.is_none().then(|| view! { <Designs board/><Gallery board/> })}

@@ -29,13 +29,6 @@ pub(super) fn raise_design() {
     }
 }
 
-/// Scrolls back to a drawing that has left the top of the window.
-pub(super) fn return_to_design() {
-    if bounds_of(".design").is_some_and(|design| design.bottom() < window_height() * 0.4) {
-        reveal(".design", ".design");
-    }
-}
-
 pub(super) fn is_below(panel: &HtmlElement) -> bool {
     panel.get_attribute("data-side").is_some_and(|side| side == "below")
 }

@@ -87,7 +87,8 @@ impl Player {
             self.restart(LiveModel::new(system.get()).with_checks(checks));
         });
         Effect::new(move |_| self.is_off_screen.set_value(!is_on_screen.get() && self.is_model_running.get()));
-        let is_running = Signal::derive(move || is_on_screen.get() && self.is_playing());
+        // A replay has an end, and the main button only comes back after it.
+        let is_running = Signal::derive(move || (is_on_screen.get() || self.is_watching()) && self.is_playing());
         use_animation_frames(is_running, move |ms| self.advance(ms.round() as u32));
     }
 

@@ -22,7 +22,7 @@ use self::inspector::Inspector;
 use self::prompt::Prompt;
 use self::tools::Tools;
 use self::transport::Transport;
-use self::zoom::{Zoom, room_in_frame};
+use self::zoom::Zoom;
 use super::board::Board;
 use super::diagram::{Detail, Layout, Mode, knobs_for};
 use super::editing::box_id;
@@ -45,7 +45,7 @@ const UNFOLDED_HEIGHT_PX_MIN: f64 = 600.0;
 pub(super) fn Stage(board: Board) -> impl IntoView {
     let (player, width) = (board.player, RwSignal::new(None));
     let detail = use_detail(board, width);
-    let zoom = Zoom::new(board, width, detail);
+    let zoom = Zoom::new(width, detail);
     let layout = Memo::new(move |_| {
         width.get().map(|width| Layout::with_detail(&board.shown.get(), width / zoom.scale.get(), &detail.read()))
     });
@@ -101,9 +101,7 @@ fn use_detail(board: Board, width: RwSignal<Option<f64>>) -> Memo<Detail> {
     Memo::new(move |_| {
         let (nodes, width) = (board.shown.get().nodes(), width.get().unwrap_or_default());
         let topics = nodes.iter().filter(|node| matches!(node.id, NodeId::Topic(_))).count();
-        // A frame that isn't fitted grows with its content.
-        let is_low = || board.host.is_none() && window_height() < UNFOLDED_HEIGHT_PX_MIN;
-        let is_small = width < UNFOLDED_WIDTH_PX_MIN || room_in_frame(width).is_some() || is_low();
+        let is_small = width < UNFOLDED_WIDTH_PX_MIN || window_height() < UNFOLDED_HEIGHT_PX_MIN;
         let is_folded = is_small || nodes.len() > UNFOLDED_BOXES_MAX || topics > UNFOLDED_TOPICS_MAX;
         let copies = board.player.watched.read().as_ref().map(|watched| watched.copies.clone());
         Detail {
@@ -115,9 +113,15 @@ fn use_detail(board: Board, width: RwSignal<Option<f64>>) -> Memo<Detail> {
     })
 }
 
-/// In a design that is taller than the window, keeps the moving record in view, and at the end the fault and
-/// the harm.
+/// Brings the drawing into view for each replay of a show. In a design that is taller than the window, keeps the moving
+/// record in view, and at the end the fault and the harm.
 fn follow_replay(player: Player) {
+    let in_show = move || player.watched.read().as_ref().filter(|it| it.is_in_show).and_then(|it| it.promise);
+    on_change(in_show, |promise| {
+        if promise.is_some() {
+            reveal_soon(".design".to_owned(), ".design");
+        }
+    });
     let selector = |node| format!("#{}", box_id(node));
     let receiver = move || player.flow.read().transfers.last().map(|it| it.to).filter(|_| player.is_watching());
     on_change(receiver, move |node| _ = node.map(selector).map(|it| reveal(&it, &it)));

@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 
 use crate::board::Board;
-use crate::placement::{return_to_design, reveal};
+use crate::placement::reveal;
 use crate::{attack_words, words};
 use web_platform::build::IS_PRERENDER;
 use web_platform::dom::find;
@@ -98,7 +98,7 @@ fn ReplayTitle(board: Board, promise: Option<usize>, is_survived: bool) -> impl 
 
 #[component]
 fn ShowTitle(board: Board) -> impl IntoView {
-    request_animation_frame(return_to_design);
+    request_animation_frame(|| reveal(".design", ".design"));
     let promise = Memo::new(move |_| board.player.promise());
     let says = move || Some(board.promises.read().get(promise.get()?)?.says.clone());
     view! {

@@ -26,15 +26,21 @@ pub(super) fn Tools(board: Board, dragging: Dragging, zoom: Zoom) -> impl IntoVi
             <button class="button" type="button" on:click=move |_| board.add(kind)
                 on:pointerdown=move |event| dragging.press(Dragged::Box(kind), &event)>{words::add(kind)}</button>
         }
+        .into_any()
     };
     let (context, is_guided) = (board.system.get_untracked().context.clone(), board.opened.read_value().is_guided());
-    let is_usual = |kind: &NodeKind| match kind {
-        NodeKind::Topic | NodeKind::Processor | NodeKind::Consumer => true,
-        NodeKind::Source | NodeKind::Database => context.is_open(),
-        _ => false,
-    };
-    let (usual, rare): (Vec<_>, Vec<_>) = context.palette().into_iter().partition(is_usual);
-    let (palette, rare) = (usual.into_iter().map(add).collect_view(), rare.into_iter().filter(|_| !is_guided));
+    let (mut palette, mut rare) = (Vec::new(), Vec::new());
+    for kind in context.palette() {
+        match kind {
+            NodeKind::Topic | NodeKind::Processor | NodeKind::Consumer => palette.push(add(kind)),
+            NodeKind::Source | NodeKind::Database if context.is_open() => {
+                palette.push(if_wide(add(kind)));
+                rare.push(if_narrow(add(kind)));
+            }
+            _ if is_guided => {}
+            _ => rare.push(add(kind)),
+        }
+    }
     let is_untidy = move || !board.system.get().topology.positions.is_empty();
     let tidy = move || _ = board.edit(&Edit::Arrange(BTreeMap::new()), words::TIDIED.to_owned());
     let clear = context.is_open().then(|| {
@@ -46,13 +52,17 @@ pub(super) fn Tools(board: Board, dragging: Dragging, zoom: Zoom) -> impl IntoVi
     };
     let start_over = move |_| board.start_over(board.opened.with_value(|opened| opened.brief.start_topology()));
     let clicker = Callback::new(move |direction| click(board, direction));
+    let share = move || view! { <ShareButton targets=move || board.share_targets()/> }.into_any();
     let menu = view! {
-        {rare.map(add).collect_view()}
+        {rare}
+        {if_narrow(travel(1, words::REDO))}
         {guarded_button("button-plain", words::TIDY, is_untidy, tidy)}
         <button class="button-plain" type="button" on:click=start_over>{words::START_OVER}</button>
         {clear}
         <button class="button-plain" type="button" on:click=move |_| Tab::Compare.open(board)>{words::COMPARE}</button>
         <button class="button-plain" type="button" on:click=move |_| Tab::Export.open(board)>{words::EXPORT}</button>
+        {if_narrow(share())}
+        {zoom.fit_button(board)}
         <div class="canvas-zoom">{zoom.step_buttons()}</div>
     };
     view! {
@@ -61,15 +71,23 @@ pub(super) fn Tools(board: Board, dragging: Dragging, zoom: Zoom) -> impl IntoVi
             {more(menu.into_any())}
             <div class="canvas-row canvas-history">
                 {travel(-1, words::UNDO)}
-                {travel(1, words::REDO)}
-                {zoom.fit_button(board)}
+                {if_wide(travel(1, words::REDO))}
             </div>
             <div class="canvas-row canvas-sharing">
-                <ShareButton targets=move || board.share_targets()/>
+                {if_wide(share())}
                 <PresentButton tool=move |is_open| present(clicker, is_open)/>
             </div>
         </div>
     }
+}
+
+/// A narrow row has no room for this tool.
+fn if_wide(tool: AnyView) -> AnyView {
+    view! { <span class="canvas-if-wide">{tool}</span> }.into_any()
+}
+
+fn if_narrow(tool: AnyView) -> AnyView {
+    view! { <span class="canvas-if-narrow">{tool}</span> }.into_any()
 }
 
 /// A choice closes the menu, except for zooming, which often takes several presses.
