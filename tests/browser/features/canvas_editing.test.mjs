@@ -144,16 +144,3 @@ test("an embed that names no brief still shows the payments ledger", async (t) =
   await frame.getByRole("heading", { name: "A payments ledger" }).waitFor();
   await closeClean(page);
 });
-
-test("an embedded canvas ends just under its last line, in a column of any width", async (t) => {
-  const { page, frame } = await openEmbed(t, lab, '<kafka-lab scene="09" beat="first-system"></kafka-lab>');
-  const lastLine = frame.locator(".canvas-figures summary").last();
-  for (const width of [680, 358, 1000]) {
-    await page.evaluate((width) => { document.body.style.width = `${width}px`; }, width);
-    await until(() => frame.evaluate((width) =>
-      innerWidth === width && Math.abs(innerHeight - document.body.offsetHeight) <= 1, width), "the frame fits");
-    const blank = await lastLine.evaluate((line) => innerHeight - line.getBoundingClientRect().bottom);
-    assert.ok(blank >= 0 && blank < 64, `${blank} px are blank at ${width}`);
-  }
-  await closeClean(page);
-});

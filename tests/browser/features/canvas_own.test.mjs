@@ -48,7 +48,7 @@ for (const [name, input] of everyNth(3, Object.entries(INPUTS))) {
     const text = await asText(page);
     await page.reload();
     assert.equal(await asText(page), text);
-    await press(button(page, "Share"));
+    await useTool(page, "Share", press);
     const other = await openCanvas(lab, await page.locator(".share-address").inputValue());
     assert.equal(await asText(other), text);
     await Promise.all([page, other].map(closeClean));

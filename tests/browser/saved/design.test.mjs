@@ -4,7 +4,7 @@ import { test } from "node:test";
 
 import { closeClean, useLab } from "../harness.mjs";
 import { axeFindsNothing } from "../support/axe.mjs";
-import { box, button, configure, openCanvas, tab } from "../support/canvas.mjs";
+import { box, button, configure, openCanvas, tab, useTool } from "../support/canvas.mjs";
 import { hasTitle } from "../support/designs.mjs";
 import { tap } from "../support/input.mjs";
 
@@ -24,7 +24,7 @@ test("picture and text are one document, which is undone, kept, and passed on by
   assert.match(await box(page, "topic-0").getAttribute("aria-label"), /7 partitions/);
   await button(page, "Undo").tap();
   assert.match(await field.inputValue(), /acks=all.*partitions=12/s);
-  await button(page, "Redo").tap();
+  await useTool(page, "Redo", tap);
 
   for (const name of ["Consequences", "Export", "Compare"]) {
     await tab(page, name);
@@ -38,7 +38,7 @@ test("picture and text are one document, which is undone, kept, and passed on by
   await hasTitle(page, "Zoë's clicks");
 
   await page.reload();
-  await button(page, "Share").tap();
+  await useTool(page, "Share", tap);
   const link = await page.locator(".share-address").inputValue();
   const other = await openCanvas(lab, link);
   await hasTitle(other, "Zoë's clicks");
