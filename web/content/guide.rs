@@ -43,10 +43,7 @@ pub(super) fn step(step: Step, (peak, speed): (u64, u64)) -> (&'static str, Stri
         ),
         Step::Estimate => (
             "Work out the size",
-            &format!(
-                "Checkout sends up to {peak} orders a second, and a consumer writes {speed}. How many consumers does \
-                 that take?"
-            ),
+            &format!("How many consumers does it take for {peak} orders a second, if each can write {speed}?"),
         ),
         Step::Size => (
             "Make it keep up",

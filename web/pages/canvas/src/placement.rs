@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 use web_sys::{DomRect, Element, HtmlElement};
 
-use web_platform::dom::{bounds_of, set_style_px, window_height};
+use web_platform::dom::{bounds_of, find, set_style_px, window_height};
 
 const GAP_PX: f64 = 14.0;
 
@@ -15,10 +15,14 @@ fn visible_range() -> (f64, f64) {
     let has_strip = bounds_of(".canvas-strip").is_some_and(|strip| strip.width() > 0.0);
     let dock = [".canvas-next", ".canvas:not(.is-busy) .has-outage .canvas-caption"].into_iter().filter_map(height);
     let bars = height(".is-watching .canvas-footer").unwrap_or_else(|| if has_strip { dock.sum() } else { 0.0 });
-    // A guide that is stuck to the top of a narrow window. One with a comparison in it never is.
-    let guide = bounds_of(".canvas-guide:not(:has(.canvas-rival))");
-    let guide = guide.filter(|guide| guide.top().abs() < 1.0).map_or(0.0, |guide| guide.height());
+    // It may only get stuck with the scroll that is being worked out.
+    let guide = find(".canvas-guide").filter(is_sticky).map_or(0.0, |guide| guide.get_bounding_client_rect().height());
     (header + prompt.max(guide), window_height() - bars)
+}
+
+fn is_sticky(element: &Element) -> bool {
+    let style = window().get_computed_style(element).ok().flatten();
+    style.is_some_and(|style| style.get_property_value("position").is_ok_and(|position| position == "sticky"))
 }
 
 /// Scrolls to a drawing that starts low in the window.

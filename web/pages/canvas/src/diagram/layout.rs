@@ -9,8 +9,8 @@ use web_drawing::paint::shape::{Bounds, Point, point, rect};
 
 const MARGIN: f64 = 24.0;
 const BOX_WIDTH_MIN: f64 = 150.0;
-/// For a box and its gap, when another column is worth the squeeze.
-const PITCH_MIN: f64 = 170.0;
+/// For a box and its gap, when another column is worth the squeeze. A frame of 680 px has four beside its scrollbar.
+const PITCH_MIN: f64 = 163.0;
 const BOX_WIDTH_MAX: f64 = 250.0;
 const GAP_MIN: f64 = 36.0;
 const GAP_MAX: f64 = 110.0;

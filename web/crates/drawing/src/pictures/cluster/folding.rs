@@ -4,7 +4,9 @@ use std::sync::Arc;
 
 use kafka_lab_analysis::words::count;
 use kafka_lab_model::ids::PartitionId;
-use kafka_lab_picture::cluster::{Client, ClusterFrame, Entity, Group, Health, Lesson, Node, Note, Tone, Transfer};
+use kafka_lab_picture::cluster::{
+    Client, ClusterFrame, Entity, Group, Health, Lesson, Node, Note, ReplicaCounts, Tone, Transfer,
+};
 
 use super::layout::{Layout, Pin};
 use crate::paint::subject::endpoint;
@@ -51,7 +53,7 @@ pub fn folded(frame: &Arc<ClusterFrame>, pins: &[Pin], size: (f64, f64)) -> Arc<
 fn shows_logs(layout: &Layout, height: f64) -> bool {
     let mut tiles = layout.cards.iter().flat_map(|card| &card.tiles);
     layout.bounds.height <= height
-        && !layout.cards.iter().any(|card| card.is_folded)
+        && !layout.cards.iter().any(|card| card.is_folded || card.bar.is_some())
         && tiles.all(|tile| tile.window.end - tile.window.start >= RECORDS_MIN)
 }
 
@@ -74,6 +76,8 @@ fn leave_out_other_logs(frame: &mut ClusterFrame, focus: &Focus<'_>) {
     }
     for broker in &mut state.brokers {
         broker.replicas.retain(|row| focus.has_log(row.partition));
+        // Only the total is read while every replica has a row.
+        broker.counts = ReplicaCounts { followers: broker.replicas.len(), ..ReplicaCounts::default() };
     }
     let consumers = state.groups.iter_mut().flat_map(|group| &mut group.members);
     for client in state.producers.iter_mut().chain(consumers) {
@@ -87,7 +91,7 @@ fn fold_clients(frame: &mut ClusterFrame, focus: &Focus<'_>) {
     let (state, is_other) = (&mut frame.state, |client: &Client| !focus.has_machine(&client.node));
     let producers = state.producers.extract_if(.., |client| is_other(client) && client.connections.is_empty());
     let producers = merged(producers.collect(), "producer", &mut frame.transfers);
-    state.producers.splice(..0, producers);
+    state.producers.extend(producers);
     let is_kept = |group: &Group| match &group.node {
         Some(node) => focus.has_machine(node) || !group.members.iter().all(is_other),
         None => !group.members.is_empty(),
@@ -100,7 +104,7 @@ fn fold_clients(frame: &mut ClusterFrame, focus: &Focus<'_>) {
     }
     state.groups.retain(is_kept);
     if let Some(all) = merged(consumers, "consumer", &mut frame.transfers) {
-        state.groups.insert(0, Group { node: None, lag: all.backlog.clone(), members: vec![all] });
+        state.groups.push(Group { node: None, lag: all.backlog.clone(), members: vec![all] });
     }
 }
 
