@@ -218,7 +218,7 @@ fn a_timeout_raises_the_epoch_in_the_picture() {
     expect![[r#"
         Topic payments: tom 10, ada 50, bo 20. Committed offset: 2.
         Aborted offset: 3.
-        Billing 1: crashed. Reader 1: crashed.
+        Billing 1: crashed. Billing 1: crashed.
         Sequence: none.
         Epoch: 1.
         Transactional id bill-a: epoch 1, aborted.

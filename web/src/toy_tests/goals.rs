@@ -245,7 +245,7 @@ fn a_resent_receipt_is_not_called_a_payment_read_again() {
 #[test]
 fn a_caption_about_lost_orders_adds_up_to_all_of_them() {
     let game = after("why-fast", &[("linger: 1 s", 1), ("Cut off checkout", 7), ("Crash checkout", 1)]);
-    let lost = game.read("lost").expect("a count");
+    let lost = game.read("vanished").expect("a count");
     assert!(lost > 10);
     assert_contains(&game.frame().caption, &format!("{lost} "));
 }

@@ -386,7 +386,7 @@ pub(crate) fn VerdictView(lab: Lab, verdict: Verdict) -> impl IntoView {
         web_platform::focus::catch_focus(".verdict-place .verdict");
     }
     view! {
-        <div class=class data-just-checked=is_checked role="group" tabindex="-1" aria-labelledby="verdict-first"
+        <div class=class class:is-just-checked=is_checked role="group" tabindex="-1" aria-labelledby="verdict-first"
             aria-describedby="verdict-why">
             <p class="verdict-first" id="verdict-first">{first} {number(verdict.actual)} "."</p>
             <div class="verdict-why" id="verdict-why">{reply} {because}</div>

@@ -25,7 +25,10 @@ use crate::pictures::cluster::tone_class;
 const TRANSACTION: &str = "cv-transaction";
 const TIE: &str = "both count, or neither";
 
+const OF_CONSUMER: &str = "'s consumer";
+
 pub(super) fn draw(fences: &Fences, mut drawing: Drawing) -> Drawing {
+    name_consumers(&mut drawing, fences);
     for ledger in [&fences.input, &fences.output] {
         drawing.stand_for(&format!("topic/{}", ledger.name), drawing.wiring.host(ledger.partition));
     }
@@ -121,10 +124,20 @@ fn add_program(drawing: &mut Drawing, program: &Program, area: Bounds) {
     drawing.add_button(reader, Bounds { y: area.y + BAND + half, height: half, ..area });
 }
 
-/// The box already has the name of a program whose halves share one.
+/// A program's halves share a name, but each has buttons of its own, which a screen reader has to tell apart.
+fn name_consumers(drawing: &mut Drawing, fences: &Fences) {
+    for Program { reader, writer, .. } in &fences.programs {
+        let name = drawing.cast.name(&writer.name);
+        if drawing.cast.name(&reader.name) == name {
+            drawing.cast.rename(&reader.name, &format!("{name}{OF_CONSUMER}"));
+        }
+    }
+}
+
+/// Inside a box that already has the program's name.
 fn reader_name(drawing: &Drawing, program: &Program) -> String {
     let name = drawing.cast.name(&program.reader.name);
-    if name == drawing.cast.name(&program.writer.name) { "consumer".to_owned() } else { name }
+    if name.ends_with(OF_CONSUMER) { "input".to_owned() } else { name }
 }
 
 fn with_ports(key: String, route: &Route, class: &'static str) -> Shape {
