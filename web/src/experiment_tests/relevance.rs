@@ -31,10 +31,10 @@ pub(super) fn disagreements(trial: &Trial, folded: &mut FoldedRun) -> Vec<String
     let texts = drawn.0.iter().flat_map(|shape| shape.text_bounds()).map(|(text, _)| text.to_lowercase());
     let shown = texts.collect::<Vec<_>>().join(" ");
     for name in world.consumers.keys().map(|id| world.names().resolve(id)) {
-        // A test can act on a consumer that a learner can't see.
-        let is_expected = names(&caption, &name) && !names(&trial.action.owner, &name);
+        // A test can act on a consumer that a learner can't see, in this action or an earlier one.
+        let is_expected = names(&caption, &name) && !trial.next.name.contains(&format!("(consumer {name})"));
         if is_expected && !shown.contains(&picture.cast.for_run(&trial.next.run).name(&name).to_lowercase()) {
-            problems.push(format!("relevance: {name} isn't drawn"));
+            problems.push(format!("relevance: {name} is not among “{shown}”"));
         }
     }
     problems
