@@ -16,6 +16,7 @@ use web_drawing::pictures::stage::layers;
 use web_drawing::pictures::stage::layout::{Layout, View};
 use web_drawing::pictures::{close_up, cluster};
 use web_platform::content;
+use web_playback::player::storyboard::mentions;
 use web_widgets::lesson_cluster::lesson_frame;
 
 use super::picture;
@@ -39,7 +40,8 @@ impl Drawn {
         } else if stop.picture.view == content::View::Cluster {
             cluster::legibility::lesson_picture(&lesson_frame(folded, (moment, None), &stop.picture, stop.terms), size)
         } else {
-            let (frame, view) = (picture::frame_at(stop, moment), View::of_width(width));
+            let frame = picture::frame_at(stop, moment);
+            let view = View { mentions: mentions(&stop.picture, &frame), ..View::of_width(width) };
             layers::draw(layers::STANDARD, &frame, &Layout::of(&frame, &View { height_px: Some(height), ..view }))
         })
     }

@@ -30,10 +30,14 @@ pub(super) fn disagreements(trial: &Trial, folded: &mut FoldedRun) -> Vec<String
     let drawn = Drawn::at(&trial.next, folded, SIZES[0]);
     let texts = drawn.0.iter().flat_map(|shape| shape.text_bounds()).map(|(text, _)| text.to_lowercase());
     let shown = texts.collect::<Vec<_>>().join(" ");
-    for name in world.consumers.keys().map(|id| world.names().resolve(id)) {
+    for id in world.consumers.keys() {
+        let name = world.names().resolve(id);
         // A test can act on a consumer that a learner can't see, in this action or an earlier one.
         let is_expected = names(&caption, &name) && !trial.next.name.contains(&format!("(consumer {name})"));
-        if is_expected && !shown.contains(&picture.cast.for_run(&trial.next.run).name(&name).to_lowercase()) {
+        // A narrow box only has its number.
+        let has_box = drawn.0.iter().any(|shape| shape.key.as_str() == format!("actor/{id}"));
+        let has_name = shown.contains(&picture.cast.for_run(&trial.next.run).name(&name).to_lowercase());
+        if is_expected && !has_box && !has_name {
             problems.push(format!("relevance: {name} is not among “{shown}”"));
         }
     }
