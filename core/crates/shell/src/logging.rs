@@ -239,14 +239,16 @@ fn of_consumer(kind: &EventKind, partition: PartitionId) -> Option<Line> {
         }
         EventKind::Consumer(id, ConsumerEvent::Handler(ref event)) => {
             let (level, offset, outcome) = match **event {
-                HandlerEvent::Threw(application::Exception::BadRecord(offset)) => (Error, offset, "exiting".to_owned()),
+                HandlerEvent::Threw(application::Exception::WorkFailed(offset, _)) => {
+                    (Error, offset, "exiting".to_owned())
+                }
                 HandlerEvent::Threw(application::Exception::StoreFull(_) | application::Exception::NoChangelog(_)) => {
                     return line(id, Error, "Could not keep the state; exiting");
                 }
                 HandlerEvent::Threw(_) => return line(id, Error, "Could not write the output; exiting"),
                 HandlerEvent::WillRetry { offset, .. } => (Warn, offset, "retrying".to_owned()),
-                HandlerEvent::Skipped { offset } => (Warn, offset, "skipping it".to_owned()),
-                HandlerEvent::DeadLettered { offset, output: (_, topic) }
+                HandlerEvent::Skipped { offset, .. } => (Warn, offset, "skipping it".to_owned()),
+                HandlerEvent::DeadLettered { offset, output: (_, topic), .. }
                 | HandlerEvent::Deferred { offset, output: (_, topic), .. } => {
                     (Warn, offset, format!("sending it to {topic}"))
                 }

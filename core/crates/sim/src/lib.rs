@@ -6,6 +6,7 @@ pub mod application;
 mod batch;
 pub mod client;
 pub mod command;
+pub mod consumer_timeline;
 pub mod deployment;
 pub mod event;
 pub mod examples;

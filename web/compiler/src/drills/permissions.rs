@@ -45,7 +45,7 @@ impl Case {
                 | "name" | "mark" | "external-client" => None,
                 "work" => Some(WORK),
                 "seek" | "commit" | "add-offsets" => Some(OFFSETS),
-                "deploy" | "poll" | "save" | "relay" => Some(CODE),
+                "deploy" | "poll" | "pause" | "resume" | "save" | "relay" => Some(CODE),
                 "resize-disk" | "free-disk" => Some("No more disk space is available today."),
                 _ => Some(SIMULATION),
             },

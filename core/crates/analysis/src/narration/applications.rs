@@ -1,8 +1,8 @@
 //! Sentences about handlers, databases and relays. `who` names the client.
 
 use kafka_lab_sim::application::{
-    ApplicationRefusal, DatabaseEvent, DatabaseName, DatabaseRole, Exception, HandlerEvent, Outcome, Phase, RowWrite,
-    SaveMode,
+    ApplicationRefusal, Call, CallEffect, CallError, DatabaseEvent, DatabaseName, DatabaseRole, Exception,
+    HandlerEvent, OutageKind, Outcome, Phase, RowWrite, SaveMode,
 };
 
 use super::{Noun, Sentence, count, duration};
@@ -23,8 +23,20 @@ pub(super) fn handler_event(who: Sentence, event: &HandlerEvent) -> Sentence {
             Phase::Committing => " commits its work.",
             Phase::Aborting => "'s transaction can't commit, so it aborts.",
         }),
-        HandlerEvent::Processed { offset, outcome, output, row, .. } => {
-            processed(who, offset, outcome, output.map(|(_, topic)| topic), row)
+        HandlerEvent::Processed { offset, outcome, output, row, call, .. } => {
+            let sentence = processed(who, offset, outcome, output.map(|(_, topic)| topic), row);
+            match call {
+                Some(Call { service, effect: Some(CallEffect::Repeated), .. }) => {
+                    sentence.say(format!(" Service {service} does its work ")).noun(Noun::Danger, "again").say(".")
+                }
+                Some(Call { service, effect: Some(CallEffect::Deduplicated), .. }) => {
+                    sentence.say(format!(" Service {service} knows the idempotency key, and doesn't repeat its work."))
+                }
+                _ => sentence,
+            }
+        }
+        HandlerEvent::WorkStarted { offset, worker } => {
+            on(who, "hands", offset).say(format!(" to worker {}.", worker + 1))
         }
         HandlerEvent::ResultSent { ref result, .. } => {
             let [key, total] = [&result.row.key, &result.row.value].map(|text| text.as_deref().unwrap_or_default());
@@ -32,11 +44,11 @@ pub(super) fn handler_event(who: Sentence, event: &HandlerEvent) -> Sentence {
                 .noun(Noun::Data, result.topic)
                 .say(".")
         }
-        HandlerEvent::WillRetry { offset, failed_attempts } => {
+        HandlerEvent::WillRetry { offset, failed_attempts, .. } => {
             on(who, "fails on", offset).say(format!(" (attempt {failed_attempts}), and will try again."))
         }
-        HandlerEvent::Skipped { offset } => on(who, "gives up on", offset).say(", and skips it."),
-        HandlerEvent::DeadLettered { offset, output: (_, topic) } => on(who, "gives up on", offset)
+        HandlerEvent::Skipped { offset, .. } => on(who, "gives up on", offset).say(", and skips it."),
+        HandlerEvent::DeadLettered { offset, output: (_, topic), .. } => on(who, "gives up on", offset)
             .say(", and sends it to the dead-letter topic ")
             .noun(Noun::Data, topic)
             .say("."),
@@ -53,10 +65,20 @@ pub(super) fn handler_event(who: Sentence, event: &HandlerEvent) -> Sentence {
         HandlerEvent::RestoreFinished { entries } => {
             who.say(format!(" has restored {}, and goes on with this partition.", count(entries, "key")))
         }
-        HandlerEvent::CallFailed { offset, service } => {
-            on(who, &format!("calls {service} for"), offset).say(", but the call ").noun(Noun::Danger, "fails").say(".")
+        HandlerEvent::CallFailed { offset, call } => {
+            let (result, rest) = match (call.error, call.effect) {
+                (Some(CallError::Down { .. }), _) => ("fails", ", because the service is down."),
+                (_, Some(CallEffect::First)) => ("times out", ", although the service has done the work."),
+                (_, Some(CallEffect::Repeated)) => ("times out", ", although the service has done the work again."),
+                (_, Some(CallEffect::Deduplicated)) => ("times out", "."),
+                (_, None) => ("fails", "."),
+            };
+            on(who, &format!("calls {} for", call.service), offset)
+                .say(", but the call ")
+                .noun(Noun::Danger, result)
+                .say(rest)
         }
-        HandlerEvent::Deferred { offset, output: (_, topic), attempt } => on(who, "moves", offset)
+        HandlerEvent::Deferred { offset, output: (_, topic), attempt, .. } => on(who, "moves", offset)
             .say(" to the retry topic ")
             .noun(Noun::Data, topic)
             .say(format!(" (retry {attempt}).")),
@@ -64,7 +86,7 @@ pub(super) fn handler_event(who: Sentence, event: &HandlerEvent) -> Sentence {
         HandlerEvent::Restored { to: Some(to) } => on(who, "resumes at", to).say(", which its database has stored."),
         HandlerEvent::Restored { to: None } => who.say(" finds no offset in its database."),
         HandlerEvent::CloseRequested => who.say(" will close once it has finished this poll."),
-        HandlerEvent::Threw(Exception::BadRecord(offset)) => {
+        HandlerEvent::Threw(Exception::WorkFailed(offset, _)) => {
             on(who, "fails on", offset).say(", and nothing catches the ").noun(Noun::Danger, "exception").say(".")
         }
         HandlerEvent::Threw(Exception::SendFailed) => who.say(" exits without committing, because a send failed."),
@@ -152,6 +174,18 @@ pub(super) fn database_event(who: Sentence, database: DatabaseName, event: &Data
     who.say(before).noun(Noun::Data, database).say(after)
 }
 
+pub(super) fn service_set(service: DatabaseName, outage: Option<OutageKind>, ms: Option<u32>) -> Sentence {
+    let who = Sentence::default().say("Service ").noun(Noun::Data, service);
+    let Some(kind) = outage else { return who.say(" is up.") };
+    let length = ms.map(|ms| format!(" for {}", duration(ms.into()))).unwrap_or_default();
+    match kind {
+        OutageKind::Down => who.say(" goes ").noun(Noun::Danger, "down").say(format!("{length}.")),
+        OutageKind::NoReply => {
+            who.say(" ").noun(Noun::Danger, "stops replying").say(format!("{length}, but still does its work."))
+        }
+    }
+}
+
 pub(super) fn refusal(refusal: ApplicationRefusal) -> String {
     match refusal {
         ApplicationRefusal::Busy(id) => {
@@ -165,6 +199,19 @@ pub(super) fn refusal(refusal: ApplicationRefusal) -> String {
         }
         ApplicationRefusal::CommitsOutsideTransaction(id) => {
             format!("producer {id}'s transaction commits the offsets; leave out `commit=`")
+        }
+        ApplicationRefusal::NoSuchService(name) => {
+            format!("no handler calls a service named {name}; add `service={name}` to a `process` line first")
+        }
+        ApplicationRefusal::ShareCannotPause(id) => {
+            format!(
+                "share consumer {id} has no partitions of its own, so it can't pause or have `workers`; add members instead"
+            )
+        }
+        ApplicationRefusal::TransactionalWorkers(id) => {
+            format!(
+                "several workers can't share producer {id}'s transaction; leave out `workers` or its `transactional.id`"
+            )
         }
         ApplicationRefusal::NeedsGroup(id) => {
             format!("only a member of a consumer group can read several topics; give consumer {id} a `group.id`")

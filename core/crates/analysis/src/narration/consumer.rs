@@ -4,7 +4,7 @@ use super::time::duration;
 use super::{Noun, Sentence};
 use crate::event::ConsumerEvent;
 use crate::groups::member::FatalGroupError;
-use crate::state::ErrorCode;
+use crate::state::{ErrorCode, PauseReason};
 
 pub(super) fn event(who: Sentence, event: &ConsumerEvent) -> Option<Sentence> {
     Some(match event {
@@ -19,6 +19,12 @@ pub(super) fn event(who: Sentence, event: &ConsumerEvent) -> Option<Sentence> {
             who.say(" waits for topic ").noun(Noun::Danger, topic).say(", which doesn't exist.")
         }
         ConsumerEvent::Handler(event) => super::applications::handler_event(who, event),
+        ConsumerEvent::Paused(reason) => who.say(match reason {
+            PauseReason::Command => " pauses this partition, and keeps polling.",
+            PauseReason::Backoff { .. } => " pauses this partition until its next attempt, and keeps polling.",
+            PauseReason::WorkersBusy => " pauses this partition until its workers catch up.",
+        }),
+        ConsumerEvent::Resumed(_) => who.say(" resumes this partition."),
         ConsumerEvent::CommitAbandoned(_) => who.say(" gives up on a commit."),
         ConsumerEvent::Closing => who.say(" stops polling, and will close once its commit is done."),
         ConsumerEvent::Closed => who.say(" stops cleanly."),

@@ -112,6 +112,9 @@ fn set_up(kind: &EventKind) -> Option<Sentence> {
             say.say("messages now only arrive when you deliver them.")
         }
         EventKind::Cluster(ClusterEvent::FencingSet(fences)) => say.say(super::transactions::fencing(*fences)),
+        EventKind::Cluster(ClusterEvent::ServiceSet { service, outage, ms }) => {
+            super::applications::service_set(*service, *outage, *ms)
+        }
         EventKind::Cluster(ClusterEvent::StorageSet(StorageRule::Keep)) => {
             say.say("the log now keeps records after they are read. A commit only saves an offset.")
         }

@@ -76,6 +76,7 @@ pub fn wait_clause(wait: &Wait, wording: Wording) -> String {
         Wait::OpenTransaction(Some(id)) => format!("it waits for producer {id}'s open transaction"),
         Wait::OpenTransaction(None) => "it waits for an open transaction".to_owned(),
         Wait::NoPosition => "its position isn't in the log, and auto.offset.reset=none".to_owned(),
+        Wait::Paused => "it has paused the partition".into(),
         Wait::Retrying { offset, failed_attempts } => {
             format!("its handler is retrying offset {offset}, after {}", count(*failed_attempts, "failure"))
         }

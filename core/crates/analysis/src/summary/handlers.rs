@@ -53,7 +53,7 @@ impl Consumers {
             }
             HandlerEvent::Threw(exception) => {
                 let cause = match exception {
-                    Exception::BadRecord(_) => Cause::BadRecordCrash { consumer: id },
+                    Exception::WorkFailed(_, _) => Cause::BadRecordCrash { consumer: id },
                     Exception::SendFailed | Exception::ProducerGone => Cause::OutputFailed { consumer: id },
                     Exception::StoreFull(_) => Cause::StoreFull { consumer: id },
                     Exception::NoChangelog(partition) => Cause::NoChangelog { consumer: id, partition },
@@ -94,6 +94,7 @@ impl Consumers {
             HandlerEvent::PhaseEntered(_)
             | HandlerEvent::Restored { to: None }
             | HandlerEvent::CloseRequested
+            | HandlerEvent::WorkStarted { .. }
             | HandlerEvent::ResultSent { .. }
             | HandlerEvent::TableRestored { .. }
             | HandlerEvent::RestoreStarted { .. }

@@ -218,10 +218,10 @@ impl Journeys {
         match *event {
             HandlerEvent::Processed { offset, .. }
             | HandlerEvent::WillRetry { offset, .. }
-            | HandlerEvent::Skipped { offset }
+            | HandlerEvent::Skipped { offset, .. }
             | HandlerEvent::Deferred { offset, .. }
             | HandlerEvent::DeadLettered { offset, .. }
-            | HandlerEvent::Threw(Exception::BadRecord(offset)) => return Some(offset),
+            | HandlerEvent::Threw(Exception::WorkFailed(offset, _)) => return Some(offset),
             HandlerEvent::Configured(ref settings) => self.producers.extend(settings.producer.map(|it| (consumer, it))),
             HandlerEvent::Threw(Exception::SendFailed) => {
                 let failure = *self.failures.get(self.producers.get(&consumer)?)?;

@@ -58,7 +58,7 @@ impl Lineage {
                 }
                 HandlerEvent::Processed { offset, output: Some((output, _)), .. }
                 | HandlerEvent::Deferred { offset, output: (output, _), .. }
-                | HandlerEvent::DeadLettered { offset, output: (output, _) } => {
+                | HandlerEvent::DeadLettered { offset, output: (output, _), .. } => {
                     self.derive(output, self.record_at(partition, offset));
                 }
                 HandlerEvent::ResultSent { record, ref result } => self.derive(record, Some(result.row.origin)),

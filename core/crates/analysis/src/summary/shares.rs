@@ -139,7 +139,7 @@ impl Tally {
             }
             HandlerEvent::Processed { offset, output, row, .. } => (offset, output.is_some(), row.map(|it| it.1)),
             HandlerEvent::DeadLettered { offset, .. } | HandlerEvent::Deferred { offset, .. } => (offset, true, None),
-            HandlerEvent::Threw(Exception::BadRecord(_)) => {
+            HandlerEvent::Threw(Exception::WorkFailed(_, _)) => {
                 self.findings.warn(None, Cause::BadRecordCrash { consumer }.at(at), None);
                 return false;
             }

@@ -2,12 +2,15 @@
 
 use std::cmp::Reverse;
 
+use kafka_lab_sim::application::{Backoff, Handler, RetryWait};
+
 use super::blockers::on_the_way;
 use super::{Wait, not_running, of_partition, running_leader};
 use crate::command::{Acks, Link};
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, PartitionId, ProducerIndex};
 use crate::queries::{read_source, records_from};
 use crate::rules::last_stable_offset::Unstable;
+use crate::state::PauseReason;
 use crate::world::{PartitionView, Process, Role, World};
 
 /// What a client is waiting for in a partition, or would be if it used it now. The worst comes first.
@@ -89,10 +92,15 @@ fn reading(view: PartitionView<'_>, leader: BrokerId, id: ConsumerIndex) -> Vec<
         let writer = records_from(&broker.log, first).next().and_then(|(batch, _)| batch.names.first());
         waits.push(Wait::OpenTransaction(writer.map(|record| record.producer)));
     }
-    if let Some(handler) = consumer.handler().filter(|handler| handler.failed_attempts > 0)
-        && let Some(task) = handler.tasks.peek()
-    {
-        waits.push(Wait::Retrying { offset: task.offset, failed_attempts: handler.failed_attempts });
+    // A handler that sleeps holds up all of its partitions.
+    let handler = consumer.handler();
+    let sleeps = handler.is_some_and(|it| it.pool.is_none() && it.settings.retry_wait == RetryWait::Sleep);
+    let mut retrying = handler.into_iter().flat_map(Handler::retrying);
+    if let Some(Backoff { offset, failed_attempts, .. }) = retrying.find(|it| sleeps || it.partition == view.id) {
+        waits.push(Wait::Retrying { offset, failed_attempts });
+    }
+    if view.place(id).is_some_and(|place| place.paused == Some(PauseReason::Command)) {
+        waits.push(Wait::Paused);
     }
     waits
 }

@@ -77,6 +77,8 @@ pub enum Wait {
         offset: Offset,
         failed_attempts: u32,
     },
+    /// Its program has paused the partition.
+    Paused,
     /// It waits in the internal partition whose leader coordinates its group or its transactions.
     Coordinator(PartitionId, Box<Wait>),
 }
@@ -117,7 +119,7 @@ impl Wait {
             Wait::BelowMinInSync { .. } => partitions::out_of_sync_blockers(view),
             Wait::NoMajority { .. } => missing_voters(world, None),
             Wait::Coordinator(partition, wait) => wait.blockers(world.partition(*partition)),
-            Wait::OpenTransaction(_) | Wait::NoPosition | Wait::Retrying { .. } => Vec::new(),
+            Wait::OpenTransaction(_) | Wait::NoPosition | Wait::Retrying { .. } | Wait::Paused => Vec::new(),
         }
     }
 }

@@ -16,7 +16,7 @@ impl Source<'_> {
             let is_restoring = handler.stores.keys().any(|id| !handler.is_restored(*id));
             notes.push(if is_restoring { Note::Restoring(keys) } else { Note::Detail(count(keys, "key")) });
         }
-        notes.extend((handler.failed_attempts > 0).then_some(Note::Retrying(handler.failed_attempts)));
+        notes.extend(handler.retrying().map(|backoff| backoff.failed_attempts).max().map(Note::Retrying));
         notes
     }
 

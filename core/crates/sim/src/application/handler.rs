@@ -1,6 +1,9 @@
 //! The loop of a consumer's application: it handles each polled record, and then commits.
 
-use super::{DatabaseName, Entry, Operator, Outcome, Output, Row, RowWrite, Service, Store, StoreChange, WriteMode};
+use super::{
+    Call, CallError, DatabaseName, Entry, Operator, Outcome, Output, Pool, PoolSettings, Row, RowWrite, Service, Store,
+    StoreChange, WriteMode,
+};
 use crate::ids::{Offset, PartitionId, ProducerIndex, RecordId, Tick, TopicName};
 use litemap::LiteMap;
 use rpds::QueueSync;
@@ -21,6 +24,9 @@ pub struct HandlerSettings {
     pub fail_on: Option<String>,
     pub retries: u32,
     pub retry_backoff_ms: u32,
+    /// The backoff doubles after each failure, up to this. `None` keeps it constant.
+    pub retry_backoff_max_ms: Option<u32>,
+    pub retry_wait: RetryWait,
     pub on_error: OnError,
     /// Topics whose records it handles like those of its own.
     pub other_topics: Vec<TopicName>,
@@ -32,6 +38,17 @@ pub struct HandlerSettings {
     pub delay_ms: u32,
     /// The script makes its calls, and it only keeps track of the records that are left.
     pub is_manual: bool,
+    /// `None` does the work in the poll loop.
+    pub pool: Option<PoolSettings>,
+}
+
+/// How a handler spends its backoff.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub enum RetryWait {
+    #[default]
+    Sleep,
+    /// It pauses the partition, seeks back to the record, and keeps polling.
+    Pause,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -57,6 +74,8 @@ impl Default for HandlerSettings {
             fail_on: None,
             retries: 0,
             retry_backoff_ms: 1_000,
+            retry_backoff_max_ms: None,
+            retry_wait: RetryWait::Sleep,
             on_error: OnError::Crash,
             other_topics: Vec::new(),
             operator: Operator::Forward,
@@ -64,6 +83,7 @@ impl Default for HandlerSettings {
             retry_topic: None,
             delay_ms: 0,
             is_manual: false,
+            pool: None,
         }
     }
 }
@@ -83,6 +103,13 @@ impl HandlerSettings {
     /// What the consumer subscribes to, beside its own topic.
     pub(crate) fn subscriptions(&self) -> impl Iterator<Item = TopicName> {
         self.other_topics.iter().copied().chain(self.operator.second_input())
+    }
+
+    /// The wait after a record's attempt with this number has failed.
+    #[must_use]
+    pub fn backoff_ms(&self, failed_attempts: u32) -> u32 {
+        let doubled = self.retry_backoff_ms.saturating_mul(2_u32.saturating_pow(failed_attempts.saturating_sub(1)));
+        doubled.min(self.retry_backoff_max_ms.unwrap_or(self.retry_backoff_ms))
     }
 
     pub(crate) fn fails_on(&self, row: &Row) -> bool {
@@ -171,13 +198,28 @@ pub struct Task {
     pub row: Row,
 }
 
+/// A record that has failed, and that its handler has yet to try again.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Backoff {
+    pub partition: PartitionId,
+    pub offset: Offset,
+    pub record: RecordId,
+    pub failed_attempts: u32,
+}
+
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Handler {
     pub settings: Arc<HandlerSettings>,
     pub phase: Phase,
     pub tasks: QueueSync<Task>,
     /// How often the first task has failed.
-    pub failed_attempts: u32,
+    pub(crate) failed_attempts: u32,
+    /// How long the first task's attempt takes. It ends when the consumer is no longer busy.
+    pub(crate) attempt_ms: i64,
+    /// With [`RetryWait::Pause`], the records that it has gone back to.
+    pub(crate) backoffs: LiteMap<PartitionId, Backoff>,
+    /// If it has one, `tasks` stays empty.
+    pub pool: Option<Pool>,
     /// For each partition in this poll: its first offset, and the one after the last that was handled.
     pub(crate) offsets: LiteMap<PartitionId, (Offset, Offset)>,
     /// [`Producer::given_up`](crate::state::Producer::given_up) when the processing began.
@@ -196,6 +238,9 @@ pub struct Handler {
 impl Handler {
     pub(crate) fn new(settings: Arc<HandlerSettings>) -> Self {
         Handler {
+            pool: settings.pool.map(Pool::new),
+            attempt_ms: 0,
+            backoffs: LiteMap::new(),
             settings,
             phase: Phase::Idle,
             tasks: QueueSync::default(),
@@ -211,7 +256,64 @@ impl Handler {
     }
 
     pub(crate) fn is_busy(&self) -> bool {
-        self.phase != Phase::Idle || !self.unrestored.is_empty() && !self.settings.operator.has_changelog()
+        self.phase != Phase::Idle
+            || !self.unrestored.is_empty() && !self.settings.operator.has_changelog()
+            || self.pool.as_ref().is_some_and(|pool| pool.is_closing)
+    }
+
+    /// Whether it has records to finish or to commit. Workers that are closing give up those that they are retrying.
+    pub(crate) fn has_work(&self) -> bool {
+        let is_working = |pool: &Pool| pool.queued() > 0 || pool.next_due().is_some() || !pool.uncommitted.is_empty();
+        self.phase != Phase::Idle || self.pool.as_ref().is_some_and(is_working)
+    }
+
+    /// The record whose attempt ends next, and how often it has failed.
+    pub(crate) fn current_task(&self) -> Option<(&Task, u32)> {
+        match &self.pool {
+            Some(pool) => pool.next_due().map(|(_, job)| (&job.task, job.failed_attempts)),
+            None => self.tasks.peek().map(|task| (task, self.failed_attempts)),
+        }
+    }
+
+    /// The records that it is retrying.
+    pub fn retrying(&self) -> impl Iterator<Item = Backoff> {
+        let jobs = self.pool.iter().flat_map(|pool| pool.jobs.iter().flatten());
+        let in_loop = self.tasks.peek().filter(|task| !self.backoffs.contains_key(&task.partition));
+        let tasks = jobs.map(|job| (&job.task, job.failed_attempts)).chain(in_loop.zip(Some(self.failed_attempts)));
+        let in_place = tasks.filter(|(_, failed_attempts)| *failed_attempts > 0).map(|(task, failed_attempts)| {
+            Backoff { partition: task.partition, offset: task.offset, record: task.record, failed_attempts }
+        });
+        in_place.chain(self.backoffs.values().copied())
+    }
+
+    /// Its process has ended.
+    pub(crate) fn reset(&mut self) {
+        self.enter(Phase::Idle);
+        self.backoffs.clear();
+        self.pool = self.settings.pool.map(Pool::new);
+    }
+
+    pub(crate) fn revoke(&mut self, partition: PartitionId) {
+        self.backoffs.remove(&partition);
+        if let Some(pool) = &mut self.pool {
+            pool.revoke(partition);
+        }
+    }
+
+    /// The first task has failed, and the rest of its partition waits until that is polled again.
+    pub(crate) fn back_off(&mut self, failed_attempts: u32) {
+        let Some(&Task { partition, offset, record, .. }) = self.tasks.peek() else { return };
+        self.backoffs.insert(partition, Backoff { partition, offset, record, failed_attempts });
+        self.tasks = self.tasks.iter().filter(|task| task.partition != partition).cloned().collect();
+        self.load_failed_attempts();
+    }
+
+    pub(crate) fn load_failed_attempts(&mut self) {
+        let backoff = self
+            .tasks
+            .peek()
+            .and_then(|task| self.backoffs.get(&task.partition).filter(|backoff| backoff.offset == task.offset));
+        self.failed_attempts = backoff.map_or(0, |backoff| backoff.failed_attempts);
     }
 
     #[must_use]
@@ -236,6 +338,9 @@ impl Handler {
         if !phase.has_tasks() {
             (self.tasks, self.results, self.failed_attempts) = (QueueSync::default(), QueueSync::default(), 0);
         }
+        if let (Phase::Committing, Some(pool)) = (phase, &mut self.pool) {
+            pool.begin_commit();
+        }
         if phase == Phase::Idle {
             self.offsets.clear();
             self.close_requested = false;
@@ -243,6 +348,9 @@ impl Handler {
     }
 
     pub(crate) fn enqueue(&mut self, task: Task) {
+        if let Some(pool) = &mut self.pool {
+            return pool.enqueue(task);
+        }
         if !self.settings.is_manual {
             self.phase = Phase::Polled;
         }
@@ -251,9 +359,13 @@ impl Handler {
     }
 
     pub(crate) fn finish_task(&mut self) -> Option<Task> {
+        if let Some(pool) = &mut self.pool {
+            return pool.finish(self.settings.commit == CommitMode::After);
+        }
         let task = self.tasks.peek()?.clone();
         self.tasks.dequeue_mut();
-        self.failed_attempts = 0;
+        self.backoffs.remove(&task.partition);
+        self.load_failed_attempts();
         self.offsets.get_mut(&task.partition)?.1 = task.offset.plus(1);
         Some(task)
     }
@@ -270,7 +382,7 @@ impl Handler {
     }
 }
 
-/// Something that a handler does. An event with an offset is about its first task, in the event's partition.
+/// Something that a handler does. An event with an offset is about the record there, in the event's partition.
 #[derive(Debug, PartialEq, Eq)]
 pub enum HandlerEvent {
     Configured(Arc<HandlerSettings>),
@@ -285,16 +397,26 @@ pub enum HandlerEvent {
         changes: Vec<StoreChange>,
         row: Option<(DatabaseName, RowWrite)>,
         size_bytes: usize,
+        call: Option<Call>,
+    },
+    /// A worker takes a record. Workers are numbered from 0.
+    WorkStarted {
+        offset: Offset,
+        worker: u8,
     },
     WillRetry {
         offset: Offset,
+        failure: Failure,
         failed_attempts: u32,
+        backoff_ms: u32,
     },
     Skipped {
         offset: Offset,
+        failure: Failure,
     },
     DeadLettered {
         offset: Offset,
+        failure: Failure,
         output: (RecordId, TopicName),
     },
     /// The next of a record's `results` is about to be sent as `record`.
@@ -322,11 +444,12 @@ pub enum HandlerEvent {
     /// What it does about that is the next event.
     CallFailed {
         offset: Offset,
-        service: DatabaseName,
+        call: Call,
     },
     /// The record goes to the retry topic. `attempt` counts from 1.
     Deferred {
         offset: Offset,
+        failure: Failure,
         output: (RecordId, TopicName),
         attempt: u32,
     },
@@ -344,9 +467,32 @@ pub enum HandlerEvent {
     Threw(Exception),
 }
 
+impl HandlerEvent {
+    /// If it ends a failed attempt: the record's offset, and why it failed.
+    #[must_use]
+    pub fn failure(&self) -> Option<(Offset, Failure)> {
+        match *self {
+            HandlerEvent::WillRetry { offset, failure, .. }
+            | HandlerEvent::Skipped { offset, failure }
+            | HandlerEvent::DeadLettered { offset, failure, .. }
+            | HandlerEvent::Deferred { offset, failure, .. }
+            | HandlerEvent::Threw(Exception::WorkFailed(offset, failure)) => Some((offset, failure)),
+            _ => None,
+        }
+    }
+}
+
+/// Why an attempt at a record failed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Failure {
+    /// It matches `fail.on`.
+    BadRecord,
+    Call(DatabaseName, CallError),
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Exception {
-    BadRecord(Offset),
+    WorkFailed(Offset, Failure),
     /// An output couldn't be written.
     SendFailed,
     /// Its producer has crashed, closed or had a fatal error.

@@ -5,6 +5,7 @@
 mod database;
 mod handler;
 mod operator;
+mod pool;
 mod service;
 
 pub(crate) use database::RelayBatch;
@@ -13,17 +14,19 @@ pub use database::{
     WriteMode,
 };
 pub use handler::{
-    CommitMode, Exception, Handler, HandlerEvent, HandlerSettings, OnError, Phase, Rekey, RetryTopic, Task,
+    Backoff, CommitMode, Exception, Failure, Handler, HandlerEvent, HandlerSettings, OnError, Phase, Rekey, RetryTopic,
+    RetryWait, Task,
 };
 pub use operator::{
     Aggregate, Emit, Entry, Function, Operator, Outcome, Output, Predicate, Store, StoreChange, StoreKey, Windows,
 };
 pub(crate) use operator::{Context, Effects, StoreFull};
-pub use service::Service;
+pub use pool::{Attempt, CommitOffsetRule, Job, Pool, PoolSettings, WorkOrder};
+pub use service::{Call, CallEffect, CallError, Outage, OutageKind, Served, Service, ServiceState};
 
 use crate::ids::{ConsumerIndex, ProducerIndex, TopicName};
 
-/// Why `process`, `save` or `relay` can't be carried out.
+/// Why `process`, `service`, `save` or `relay` can't be carried out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ApplicationRefusal {
     /// Its handler hasn't finished the last poll's records.
@@ -54,4 +57,10 @@ pub enum ApplicationRefusal {
     NoInput(TopicName),
     NoOutbox(DatabaseName),
     AlreadyRelayed(DatabaseName, ProducerIndex),
+    /// No handler calls it.
+    NoSuchService(DatabaseName),
+    /// A share consumer has no partitions to pause, and no offsets for its workers to commit.
+    ShareCannotPause(ConsumerIndex),
+    /// One transaction can't hold the work of several threads.
+    TransactionalWorkers(ProducerIndex),
 }

@@ -33,7 +33,7 @@ pub use topic::*;
 pub use version::{VERSION, VERSION_WITH_IDEMPOTENCE, VERSION_WITH_KAFKA_DEFAULTS, VERSION_WITHOUT_DEFAULT_TOPIC};
 pub use words::{CommandHelp, HELP};
 
-use crate::application::{DatabaseName, DatabaseRole, HandlerSettings};
+use crate::application::{DatabaseName, DatabaseRole, HandlerSettings, OutageKind};
 use crate::client::{ExternalInput, NodeIds};
 use crate::host::Address;
 use crate::ids::{
@@ -97,6 +97,12 @@ pub enum Command {
     Process {
         consumer: ConsumerIndex,
         settings: Arc<HandlerSettings>,
+    },
+    /// Begins a service's outage, or with `None` ends it.
+    Service {
+        name: DatabaseName,
+        outage: Option<OutageKind>,
+        ms: Option<u32>,
     },
     /// `save` or `relay`.
     UseDatabase {
@@ -173,6 +179,14 @@ pub enum Command {
     Seek {
         consumer: ConsumerIndex,
         offset: Offset,
+    },
+    /// `KafkaConsumer.pause`, for every assigned partition unless [`Command::On`] names one.
+    Pause {
+        consumer: ConsumerIndex,
+    },
+    /// `KafkaConsumer.resume`.
+    Resume {
+        consumer: ConsumerIndex,
     },
     /// `KafkaConsumer.close`: a member leaves its group, unless it is a static one.
     Close {

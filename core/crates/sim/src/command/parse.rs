@@ -63,11 +63,13 @@ fn scoped_command(word: &str, rest: &mut Arguments, version: u32) -> Read<Comman
 }
 
 /// The commands that can be about a partition.
-const HAVE_PARTITION: [&str; 16] = [
+const HAVE_PARTITION: [&str; 18] = [
     "traffic",
     "send",
     "consumer",
     "seek",
+    "pause",
+    "resume",
     "poll",
     "commit",
     "config",

@@ -65,6 +65,9 @@ pub(super) fn needs_version_4(command: &Command) -> bool {
             | Command::Advertise { .. }
             | Command::ResizeDisk { .. }
             | Command::Supervise { .. }
+            | Command::Service { .. }
+            | Command::Pause { .. }
+            | Command::Resume { .. }
             | Command::AddFault(_)
             | Command::ReleaseFault(_)
             | Command::ClearFault(_)

@@ -152,6 +152,16 @@ commands! {
         example: "seek c1 offset=0",
         summary: "moves a consumer's position",
     }
+    Pause => "pause" in Consumers with PAUSE {
+        example: "pause c1",
+        summary: "stops a consumer from fetching its partitions, while it keeps polling",
+        details: "Needs version 4. A partition that is revoked comes back unpaused, as after any eager rebalance.",
+    }
+    Resume => "resume" in Consumers with PAUSE {
+        example: "resume c1",
+        summary: "lets a consumer fetch its paused partitions again",
+        details: "Needs version 4.",
+    }
     Close => "close" in Consumers {
         example: "close c1",
         summary: "closes a consumer, which leaves its group",
@@ -393,12 +403,18 @@ commands! {
         details: "Needs version 4. Partition 0 creates the topic, and only its line's topic settings apply.",
     }
     Process => "process" in Applications with PROCESS, PROCESS_OUTPUT, PROCESS_AGGREGATE,
-        PROCESS_SUM, PROCESS_WINDOW, PROCESS_DATABASE, PROCESS_SERVICE, PROCESS_RETRY {
+        PROCESS_SUM, PROCESS_WINDOW, PROCESS_DATABASE, PROCESS_SERVICE, PROCESS_RETRY, PROCESS_WORKERS {
         example: "process c1 fail.on=bad",
         session: "process c1 database=ledger write=upsert",
         summary: "gives a consumer a handler that writes each record to a topic or a database",
         details: "Needs version 4. A second `process` replaces the settings. See [Pipelines](pipelines.md) and \
                   [Streams and tables](streams.md).",
+    }
+    Service => "service" in Applications with SERVICE {
+        example: "service cards down ms=30s",
+        session: "process c1 service=cards retries=100\nservice cards down ms=3s",
+        summary: "takes a service that handlers call `down`, or brings it `up`",
+        details: "Needs version 4. With `no-reply`, the service does the work, but each call times out.",
     }
     UseDatabase { role: DatabaseRole::Saves(_) } => "save" in Applications with SAVE {
         example: "save p1 database=shop",

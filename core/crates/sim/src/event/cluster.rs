@@ -1,6 +1,7 @@
 //! The cluster starts, or one of its rules is set.
 
 use super::Subject;
+use crate::application::{DatabaseName, OutageKind};
 use crate::client::NodeIds;
 use crate::command::{ClusterSettings, Schedule};
 use crate::ids::TopicName;
@@ -23,6 +24,8 @@ pub enum ClusterEvent {
     CommitRuleSet(CommitRule),
     TruncationRuleSet(TruncationRule),
     NodeIdsSet(NodeIds),
+    /// A service that handlers call begins an outage, or with `None` is up again.
+    ServiceSet { service: DatabaseName, outage: Option<OutageKind>, ms: Option<u32> },
     /// A client needs an internal topic that has too few brokers to be created. Reported once.
     InternalTopicMissing { topic: TopicName, replication_factor: u8, brokers: usize },
 }
@@ -35,6 +38,7 @@ impl ClusterEvent {
             Self::StorageSet(_) => vec![Subject::Storage],
             Self::CommitRuleSet(_) | Self::FencingSet(_) => vec![Subject::CommitRule],
             Self::TruncationRuleSet(_) => vec![Subject::TruncationRule],
+            Self::ServiceSet { .. } => Vec::new(),
             Self::InternalTopicMissing { .. } | Self::NodeIdsSet(_) => vec![Subject::Cluster],
         }
     }

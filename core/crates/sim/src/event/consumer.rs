@@ -6,7 +6,7 @@ use crate::command::{ConsumerSettings, OffsetReset};
 use crate::groups::member::{Member, MemberTurn};
 use crate::ids::{ConsumerIndex, LeaderEpoch, Offset, RecordId, Tick, TopicName};
 use crate::rules::fold::{Fold, Program};
-use crate::state::{ErrorCode, NoOffset, PendingCommit, ResetCause, StoredBatch};
+use crate::state::{ErrorCode, NoOffset, PauseReason, PendingCommit, ResetCause, StoredBatch};
 use std::sync::Arc;
 
 #[derive(Debug, PartialEq, Eq)]
@@ -36,6 +36,8 @@ pub enum ConsumerEvent {
         position: Offset,
         /// The leader epoch of the last of them.
         epoch: LeaderEpoch,
+        /// How long each of them takes. It is empty if none takes any time.
+        work_ms: Vec<u32>,
         busy_until: Tick,
     },
     /// What a consumer has fetched up to here is not for its program: markers, and for some what was aborted.
@@ -49,6 +51,10 @@ pub enum ConsumerEvent {
     /// The position lay outside the log; auto.offset.reset moved it.
     PositionReset { from: Offset, to: Offset, reset: OffsetReset },
     PositionSought { from: Offset, to: Offset },
+    /// `pause()`: polls return nothing from this partition, and it is no longer fetched.
+    Paused(PauseReason),
+    /// `resume()`, after a pause for this reason.
+    Resumed(PauseReason),
     /// What the consumer has read is in the leader's log still.
     PositionValidated,
     /// What the consumer read last is not in the leader's log: it goes back to where the two part (KIP-320).
@@ -106,6 +112,8 @@ impl ConsumerEvent {
             | Self::RecordsSkipped { .. }
             | Self::PositionReset { .. }
             | Self::PositionSought { .. }
+            | Self::Paused(_)
+            | Self::Resumed(_)
             | Self::PositionValidated
             | Self::TruncationDetected { .. }
             | Self::AutoCommitted
@@ -128,6 +136,7 @@ impl ConsumerEvent {
         match self {
             Self::Handler(event) => match **event {
                 HandlerEvent::PhaseEntered(phase) => phase != Phase::Aborting,
+                HandlerEvent::WorkStarted { .. } => true,
                 HandlerEvent::Restored { to } => to.is_none(),
                 HandlerEvent::TableRestored { ref entries } => entries.is_empty(),
                 HandlerEvent::RestoreStarted { from, to } => from >= to,

@@ -38,7 +38,7 @@ pub(crate) use client_metadata::{ClientMetadata, MetadataRefresh};
 pub(crate) use cluster_config::ClusterConfig;
 pub use compaction::{CleanedLog, CleanedSegment, Compaction, GoneRecord, RunningCleaning};
 pub(crate) use consumer::{CommitKind, CommitOffset, CommitState, FetchState, Fetcher, InFlightFetch, Restore};
-pub use consumer::{Consumer, Folded, GroupMembership, NoOffset, PendingCommit, Place, ResetCause};
+pub use consumer::{Consumer, Folded, GroupMembership, NoOffset, PauseReason, PendingCommit, Place, ResetCause};
 pub use controller::{Controller, MetadataWaiting, MetadataWants, Session};
 pub use ledger::Ledger;
 pub use log::ReplicaLog;

@@ -6,7 +6,7 @@ use crate::command::{Command, ConsumerSettings, DeferredCommand, Link, Scope};
 use crate::event::{BrokerEvent, ClusterEvent, EventKind, NetworkEvent, Refusal};
 use crate::features::FaultRefusal;
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, MessageId, MessageKind, PartitionId, ProducerIndex};
-use crate::state::{Call, Destination};
+use crate::state::{Call, Destination, PauseReason};
 use std::sync::Arc;
 
 impl World {
@@ -195,6 +195,9 @@ impl Acting<'_> {
             Command::Commit { consumer } => self.commit_now(*consumer)?,
             Command::Seek { consumer, offset } => self.seek_all(*consumer, *offset)?,
             Command::CommitOffset { consumer, offset } => self.commit_explicit_offset(*consumer, *offset, None)?,
+            Command::Pause { consumer } => self.pause_or_resume(*consumer, None, Some(PauseReason::Command))?,
+            Command::Resume { consumer } => self.pause_or_resume(*consumer, None, None)?,
+            Command::Service { name, outage, ms } => self.set_outage(*name, *outage, *ms)?,
             Command::Work { consumer, ms } => self.set_work_time(*consumer, *ms)?,
             Command::Deploy { consumer, program } => self.deploy(*consumer, *program)?,
             Command::Close { consumer } => self.close(*consumer)?,
@@ -330,6 +333,10 @@ impl Acting<'_> {
                 acting.add_consumer(*id, ConsumerSettings { assigned: true, ..*settings })
             }
             Command::Seek { consumer, offset } => acting.seek(*consumer, *offset),
+            Command::Pause { consumer } => {
+                acting.pause_or_resume(*consumer, Some(partition), Some(PauseReason::Command))
+            }
+            Command::Resume { consumer } => acting.pause_or_resume(*consumer, Some(partition), None),
             Command::CommitOffset { consumer, offset } => {
                 acting.commit_explicit_offset(*consumer, *offset, Some(partition))
             }

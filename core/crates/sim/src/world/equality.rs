@@ -6,7 +6,7 @@ use std::hash::Hash;
 
 impl World {
     /// Whether the two clusters are in the same state. Unlike `==`, this ignores their histories: the number of events,
-    /// their causes, and who read which partition when.
+    /// their causes, and their consumers' timelines.
     #[must_use]
     pub fn has_same_state(&self, other: &World) -> bool {
         let (one, other) = (self.without_sessions(), other.without_sessions());

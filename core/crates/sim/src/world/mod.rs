@@ -40,6 +40,7 @@ mod topic_inference;
 mod touches;
 
 pub use crate::command::TopicSettings;
+pub use crate::consumer_timeline::Turn;
 pub use crate::rules::broker_session::{HEARTBEAT_INTERVAL_MS, SESSION_TIMEOUT_MS};
 pub use crate::state::{
     Again, Asked, Asking, Body, Broker, CleanedLog, Compaction, Consumer, Controller, ControllerError, Disk, Duties,
@@ -49,7 +50,6 @@ pub use crate::state::{
     RunningCleaning, Segment, Segments, Session, StoredBatch, Topic, TopicId, Waiting, Wants, Written,
 };
 pub use broker::cleaning::CLEANING_MS;
-pub use consumer::readers::Turn;
 pub use coordinator::offsets::OFFSETS_COMMIT_TIMEOUT_MS;
 pub use idle::SKIPPING_WAIT_MS_MIN;
 pub use invariants::check::{Property, Violation};
@@ -138,7 +138,7 @@ struct History {
     /// See [`World::without_skipping`].
     plays_idle_time: bool,
     touched: touches::Touches,
-    readers: consumer::readers::Readers,
+    timelines: LiteMap<ConsumerIndex, Arc<crate::consumer_timeline::ConsumerTimeline>>,
     /// See [`World::with_rules`].
     seam: Option<Box<seam::Seam>>,
 }
@@ -225,7 +225,7 @@ impl World {
 
     /// A copy that numbers its events from 0 and tracks their causes.
     pub(crate) fn with_new_history(&self) -> Self {
-        let history = History { readers: self.history.readers.clone(), ..History::default() };
+        let history = History { timelines: self.history.timelines.clone(), ..History::default() };
         World { history, ..self.clone() }.with_rules_of(self)
     }
 

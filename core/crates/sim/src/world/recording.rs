@@ -27,6 +27,8 @@ const SEND_BYTES: usize = 250;
 const ENTRY_BYTES: usize = 180;
 const REPLICA_BYTES: usize = 110;
 const READ_BYTES: usize = 230;
+/// A record's span in its consumer's timeline.
+const SPAN_BYTES: usize = 110;
 
 /// What came of a world's work: its events, and the places between two handlers.
 #[derive(Clone, Debug)]
@@ -167,7 +169,9 @@ pub(super) fn recorded_bytes(event: &EventKind) -> u64 {
         }
         EventKind::Log(LogEvent::BatchAppended { batch, .. }) => batch.names.len() * (RECORD + ENTRY_BYTES),
         EventKind::Log(LogEvent::BatchCopied { batch, .. }) => batch.names.len() * REPLICA_BYTES,
-        EventKind::Consumer(_, ConsumerEvent::RecordsRead { records, .. }) => records.len() * READ_BYTES,
+        EventKind::Consumer(_, ConsumerEvent::RecordsRead { records, work_ms, .. }) => {
+            records.len() * READ_BYTES + work_ms.len() * SPAN_BYTES
+        }
         EventKind::Group(GroupEvent::GroupTurned { .. })
         | EventKind::Consumer(_, ConsumerEvent::MemberTurned { .. }) => 4_000,
         _ if event.is_of_features() => 1_500 + event.share_record_count() * RECORD,
@@ -197,6 +201,7 @@ pub(super) fn stored_bytes(event: &EventKind) -> usize {
     match event {
         EventKind::Consumer(_, ConsumerEvent::Handler(event)) => match **event {
             HandlerEvent::Processed { row: Some(_), size_bytes, .. } => ENTRY + size_bytes,
+            HandlerEvent::Processed { call: Some(_), ref changes, .. } if changes.is_empty() => ENTRY,
             HandlerEvent::Processed { ref changes, ref results, size_bytes, .. } if !changes.is_empty() => {
                 (2 + results.len()) * ENTRY + size_bytes
             }

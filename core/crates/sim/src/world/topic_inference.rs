@@ -96,6 +96,8 @@ impl World {
             }
             Command::Poll { consumer }
             | Command::Seek { consumer, .. }
+            | Command::Pause { consumer }
+            | Command::Resume { consumer }
             | Command::Commit { consumer }
             | Command::CommitOffset { consumer, .. } => {
                 let consumer = self.consumer(consumer)?;

@@ -291,7 +291,12 @@ impl Miniature {
         let service = topology.flaky_service(node, context).and_then(|service| {
             let fail_ms =
                 scaled.map_or(topology.parameter(service, Parameter::FailDuration, context) as u32, |it| it.0);
-            Some(Service { name: self.database(service)?, fail_one_in: self.options.fail_one_in, fail_ms })
+            Some(Service {
+                name: self.database(service)?,
+                fail_one_in: self.options.fail_one_in,
+                fail_ms,
+                has_idempotency_key: false,
+            })
         });
         let (delay_ms, attempts) = topology.retry_policy(node, context).unwrap_or_default();
         let retry_topic = topology.retry_topic(node).and_then(|it| self.topic(it));

@@ -344,9 +344,9 @@ impl Trace {
                 let topic = self.cast.name(*self.cast.topics.get(&partition.topic)?);
                 Subject::Faults.says(format!("{name} rebuilds its table from {topic}."))
             }
-            HandlerEvent::Skipped { offset } => fails(offset, "drops it"),
+            HandlerEvent::Skipped { offset, .. } => fails(offset, "drops it"),
             HandlerEvent::DeadLettered { offset, .. } => fails(offset, "sets it aside"),
-            HandlerEvent::Threw(Exception::BadRecord(offset)) => fails(offset, "gives up"),
+            HandlerEvent::Threw(Exception::WorkFailed(offset, _)) => fails(offset, "gives up"),
             _ => None,
         }
     }

@@ -1,6 +1,8 @@
-//! Reference rows for `process`, `save` and `relay`.
+//! Reference rows for `process`, `service`, `save` and `relay`.
 
-use crate::application::{Emit, HandlerSettings, Relay, RetryTopic, SaveMode, Service, WriteMode};
+use crate::application::{
+    CommitOffsetRule, Emit, HandlerSettings, Relay, RetryTopic, RetryWait, SaveMode, Service, WorkOrder, WriteMode,
+};
 use crate::command::reference::DefaultValue::{Described, Required, Value};
 use crate::command::reference::OptionSet;
 use crate::command::reference::options::{option, untitled};
@@ -24,8 +26,15 @@ pub(crate) const PROCESS: OptionSet = untitled(&[
     option(
         "retry.backoff.ms",
         Value(|| HandlerSettings::default().retry_backoff_ms.to_string()),
-        "The pause before each retry, during which the consumer doesn't poll.",
+        "The wait before a retry.",
     ),
+    option("retry.backoff.max.ms", Described("no growth"), "The backoff doubles after each failure, up to this."),
+    option(
+        "retry.wait",
+        Value(|| RetryWait::default().to_string()),
+        "During a backoff it can `sleep`, or `pause` the partition, seek back to the record and keep polling.",
+    ),
+    option("workers", Described("none"), "Hands the records to this many threads, and keeps polling."),
     option(
         "on.error",
         Value(|| "crash".into()),
@@ -57,8 +66,31 @@ pub(crate) const PROCESS_SERVICE: OptionSet = OptionSet {
             Value(|| Service::FAIL_MS.to_string()),
             "How long it keeps failing for that record, from its first call.",
         ),
+        option(
+            "idempotency.key",
+            Value(|| "false".into()),
+            "Each call carries the original record's id, so the service ignores a repeat.",
+        ),
     ])
 };
+
+pub(crate) const PROCESS_WORKERS: OptionSet = OptionSet {
+    requires: "workers=2",
+    ..untitled(&[
+        option(
+            "order",
+            Value(|| WorkOrder::default().to_string()),
+            "With `key`, a key's records all go to one worker. With `none`, any free worker takes the next.",
+        ),
+        option(
+            "commit.offset",
+            Value(|| CommitOffsetRule::default().to_string()),
+            "Commits up to a partition's `lowest-unfinished` record, or past its `highest-finished` one.",
+        ),
+    ])
+};
+
+pub(crate) const SERVICE: OptionSet = untitled(&[option("ms", Described("until `up`"), "How long the outage lasts.")]);
 
 pub(crate) const PROCESS_RETRY: OptionSet = OptionSet {
     requires: "retry.topic=again producer=p1",

@@ -1,9 +1,9 @@
-//! Parses `process`, `save` and `relay`.
+//! Parses `process`, `service`, `save` and `relay`.
 
 use super::operator;
 use crate::application::{
-    CommitMode, DatabaseName, DatabaseRole, HandlerSettings, OnError, Rekey, Relay, RetryTopic, SaveMode, Service,
-    WriteMode,
+    CommitMode, CommitOffsetRule, DatabaseName, DatabaseRole, HandlerSettings, OnError, OutageKind, PoolSettings,
+    Rekey, Relay, RetryTopic, RetryWait, SaveMode, Service, WorkOrder, WriteMode,
 };
 use crate::command::parse::{Arguments, Read, consumer, named_producer, producer, yes_or_no};
 use crate::command::{Command, Expected};
@@ -17,6 +17,7 @@ pub(super) const DAY_MS: i64 = 86_400_000;
 pub(in crate::command) fn command(word: &str, rest: &mut Arguments) -> Read<Option<Command>> {
     Ok(Some(match word {
         "process" => process(rest)?,
+        "service" => outage(rest)?,
         "save" => save(rest)?,
         "relay" => relay(rest)?,
         "supervise" => {
@@ -40,6 +41,9 @@ fn process(rest: &mut Arguments) -> Read<Command> {
         fail_on: rest.text("fail.on")?,
         retries: rest.number("retries", 0, i32::MAX.into())?.unwrap_or(default.retries),
         retry_backoff_ms: rest.number("retry.backoff.ms", 1, DAY_MS)?.unwrap_or(default.retry_backoff_ms),
+        retry_backoff_max_ms: rest.number("retry.backoff.max.ms", 1, DAY_MS)?,
+        retry_wait: choice(rest, "retry.wait", RetryWait::WORDS, RetryWait::ALL)?.unwrap_or_default(),
+        pool: pool(rest)?,
         on_error: on_error(rest)?.unwrap_or(default.on_error),
         other_topics: other_topics(rest)?,
         service: service(rest)?,
@@ -48,7 +52,7 @@ fn process(rest: &mut Arguments) -> Read<Command> {
         is_manual: output.is_some() && choice(rest, "calls", &["auto", "hand"], &[false, true])?.unwrap_or(false),
         operator: operator::parse(rest, output, rekey.is_some())?,
     };
-    if let Some(rule) = operator::broken_rule(&settings) {
+    if let Some(rule) = operator::broken_rule(&settings).or_else(|| broken_work_rule(&settings)) {
         return Err(rest.problem_at_verb(Expected::Rule(rule)));
     }
     let plain = HandlerSettings { producer: settings.producer, output, is_manual: true, ..HandlerSettings::default() };
@@ -65,6 +69,40 @@ fn process(rest: &mut Arguments) -> Read<Command> {
         return Err(rest.problem_at_verb(Expected::Rule("`commit=after` or `commit=auto` with `write=with-offset`")));
     }
     Ok(Command::Process { consumer, settings: Arc::new(settings) })
+}
+
+fn pool(rest: &mut Arguments) -> Read<Option<PoolSettings>> {
+    let Some(workers) = rest.number("workers", 1, PoolSettings::WORKERS_MAX.into())? else { return Ok(None) };
+    let order = choice(rest, "order", WorkOrder::WORDS, WorkOrder::ALL)?.unwrap_or_default();
+    let commit_offset = choice(rest, "commit.offset", CommitOffsetRule::WORDS, CommitOffsetRule::ALL)?;
+    Ok(Some(PoolSettings { workers, order, commit_offset: commit_offset.unwrap_or_default() }))
+}
+
+/// What the options for pausing and for workers can't be combined with.
+fn broken_work_rule(settings: &HandlerSettings) -> Option<&'static str> {
+    let has_state = settings.join_topic().is_some() || settings.operator.has_changelog();
+    let (pauses, has_workers) = (settings.retry_wait == RetryWait::Pause, settings.pool.is_some());
+    if has_state && (pauses || has_workers) {
+        Some("no `workers` or `retry.wait=pause` with `join.topic`, `lookup.topic` or `aggregate`")
+    } else if has_workers && pauses {
+        Some("no `retry.wait=pause` with `workers`, whose poll loop never sleeps")
+    } else if has_workers && (settings.commit == CommitMode::Before || settings.offset_store().is_some()) {
+        Some("no `commit=before` or `write=with-offset` with `workers`")
+    } else {
+        None
+    }
+}
+
+fn outage(rest: &mut Arguments) -> Read<Command> {
+    let name = rest.fits(DATABASE, DatabaseName::read)?;
+    let outage = rest.word(&["up", "down", "no-reply"], |word| match word {
+        "up" => Some(None),
+        "down" => Some(Some(OutageKind::Down)),
+        "no-reply" => Some(Some(OutageKind::NoReply)),
+        _ => None,
+    })?;
+    let ms = if outage.is_some() { rest.number("ms", 1, DAY_MS)? } else { None };
+    Ok(Command::Service { name, outage, ms })
 }
 
 fn save(rest: &mut Arguments) -> Read<Command> {
@@ -100,7 +138,9 @@ fn other_topics(rest: &mut Arguments) -> Read<Vec<TopicName>> {
 fn service(rest: &mut Arguments) -> Read<Option<Service>> {
     let Some(name) = rest.take("service", DATABASE, DatabaseName::read)? else { return Ok(None) };
     let fail_one_in = rest.number("fail.one.in", 1, i32::MAX.into())?;
-    Ok(Some(Service { name, fail_one_in, fail_ms: rest.number("fail.ms", 1, DAY_MS)?.unwrap_or(Service::FAIL_MS) }))
+    let fail_ms = rest.number("fail.ms", 1, DAY_MS)?.unwrap_or(Service::FAIL_MS);
+    let has_idempotency_key = yes_or_no(rest, "idempotency.key")?.unwrap_or(false);
+    Ok(Some(Service { name, fail_one_in, fail_ms, has_idempotency_key }))
 }
 
 fn retry_topic(rest: &mut Arguments) -> Read<Option<RetryTopic>> {

@@ -1,7 +1,8 @@
 //! Prints the options of `process`, `save` and `relay`, leaving out the defaults.
 
 use crate::application::{
-    CommitMode, DatabaseRole, Emit, HandlerSettings, OnError, Rekey, RetryTopic, SaveMode, Service, WriteMode,
+    CommitMode, CommitOffsetRule, DatabaseRole, Emit, HandlerSettings, OnError, OutageKind, PoolSettings, Rekey,
+    RetryTopic, RetryWait, SaveMode, Service, WorkOrder, WriteMode,
 };
 use crate::command::print::Value;
 use std::fmt;
@@ -23,8 +24,11 @@ macro_rules! spelled {
 }
 
 spelled!(CommitMode: After = "after", Before = "before", Auto = "auto");
+spelled!(CommitOffsetRule: LowestUnfinished = "lowest-unfinished", HighestFinished = "highest-finished");
 spelled!(Emit: Updates = "updates", Final = "final");
+spelled!(RetryWait: Sleep = "sleep", Pause = "pause");
 spelled!(SaveMode: DualWrite = "dual-write", Outbox = "outbox");
+spelled!(WorkOrder: Key = "key", None = "none");
 spelled!(WriteMode: Insert = "insert", Upsert = "upsert", WithOffset = "with-offset");
 
 /// Each option starts with a space.
@@ -64,14 +68,26 @@ impl fmt::Display for HandlerSettings {
         if self.retry_backoff_ms != default.retry_backoff_ms {
             write!(f, " retry.backoff.ms={}", self.retry_backoff_ms)?;
         }
+        if let Some(ms) = self.retry_backoff_max_ms {
+            write!(f, " retry.backoff.max.ms={ms}")?;
+        }
+        if self.retry_wait != default.retry_wait {
+            write!(f, " retry.wait={}", self.retry_wait)?;
+        }
+        if let Some(PoolSettings { workers, order, commit_offset }) = self.pool {
+            write!(f, " workers={workers} order={order} commit.offset={commit_offset}")?;
+        }
         if !self.other_topics.is_empty() {
             let topics: Vec<_> = self.other_topics.iter().map(ToString::to_string).collect();
             write!(f, " other.topics={}", topics.join(","))?;
         }
         self.operator.fmt(f)?;
-        if let Some(Service { name, fail_one_in, fail_ms }) = self.service {
+        if let Some(Service { name, fail_one_in, fail_ms, has_idempotency_key }) = self.service {
             write!(f, " service={name} fail.ms={fail_ms}")?;
             fail_one_in.map_or(Ok(()), |records| write!(f, " fail.one.in={records}"))?;
+            if has_idempotency_key {
+                f.write_str(" idempotency.key=true")?;
+            }
         }
         if let Some(RetryTopic { topic, attempts }) = self.retry_topic {
             write!(f, " retry.topic={topic} retry.attempts={attempts}")?;
@@ -85,6 +101,15 @@ impl fmt::Display for HandlerSettings {
             OnError::Release => f.write_str(" on.error=release"),
             OnError::DeadLetter(topic) => write!(f, " dead.letter.topic={topic}"),
         }
+    }
+}
+
+impl fmt::Display for OutageKind {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            OutageKind::Down => "down",
+            OutageKind::NoReply => "no-reply",
+        })
     }
 }
 

@@ -120,6 +120,9 @@ pub(crate) const SEEK: OptionSet = untitled(&[
     option("partition", Described("all that it reads"), "The partition to seek in."),
 ]);
 
+pub(crate) const PAUSE: OptionSet =
+    untitled(&[option("partition", Described("all that it reads"), "The partition to pause or resume.")]);
+
 pub(crate) const DEPLOY: OptionSet =
     untitled(&[option("program", Required, "See `program` under the consumer options.")]);
 

@@ -32,6 +32,8 @@ pub(in crate::command) fn command(word: &str, rest: &mut Arguments) -> Read<Opti
         "seek" => {
             Command::Seek { consumer: consumer(rest)?, offset: Offset(rest.needed_number("offset", 0, i64::MAX)?) }
         }
+        "pause" => Command::Pause { consumer: consumer(rest)? },
+        "resume" => Command::Resume { consumer: consumer(rest)? },
         "close" => Command::Close { consumer: consumer(rest)? },
         "restart" => Command::Restart { consumer: consumer(rest)? },
         "deploy" => Command::Deploy { consumer: consumer(rest)?, program: deployed(rest)? },

@@ -160,7 +160,9 @@ impl fmt::Display for Problem {
 impl fmt::Display for Expected {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Expected::CommandWord => write!(f, "a command: {}", WORDS.join(", ")),
+            Expected::CommandWord => {
+                f.write_str("a command, such as `send`, `crash` or `wait` (the script reference lists them)")
+            }
             Expected::KnownVersion => {
                 write!(f, "{VERSION}, {VERSION_WITH_IDEMPOTENCE}, {VERSION_WITH_KAFKA_DEFAULTS} or {LATEST}")
             }

@@ -8,7 +8,7 @@ pub use commits::PendingCommit;
 pub(crate) use commits::{CommitKind, CommitManager, CommitOffset, CommitState};
 pub(crate) use fetcher::{Fetcher, InFlightFetch};
 pub(crate) use subscription::{FetchState, Restore, SubscriptionState};
-pub use subscription::{Place, ResetCause};
+pub use subscription::{PauseReason, Place, ResetCause};
 
 use super::{Asked, Asking, Process};
 use crate::application::Handler;
@@ -161,6 +161,11 @@ impl Consumer {
             self.busy_until = now.plus_ms(self.paused_work_ms);
         }
         self.paused_work_ms = if process == Process::Frozen { (self.busy_until.0 - now.0).max(0) } else { 0 };
+        if let Some(handler) = self.handler.as_mut().filter(|handler| handler.pool.is_some())
+            && let Some(pool) = &mut Arc::make_mut(handler).pool
+        {
+            pool.set_frozen(process == Process::Frozen, now);
+        }
         self.process = process;
         self.supervise(self.restart_delay_ms(), now);
         if let Some(membership) = &mut self.membership {

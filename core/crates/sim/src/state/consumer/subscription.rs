@@ -30,6 +30,17 @@ pub enum ResetCause {
     OutOfRange,
 }
 
+/// Why a consumer has paused a partition.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum PauseReason {
+    /// The `pause` command.
+    Command,
+    /// Its handler will retry a record then.
+    Backoff { until: Tick },
+    /// Its workers have a poll's worth of records queued.
+    WorkersBusy,
+}
+
 /// An index of a consumer's [`Place`]s, so that a poll never scans the cluster's partitions.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct SubscriptionState {
@@ -134,6 +145,7 @@ pub struct Place {
     pub confirmed: Option<Offset>,
     /// The consumer is waiting for an open transaction that may change its starting offset.
     pub unstable: bool,
+    pub paused: Option<PauseReason>,
     /// `assigned`, `validates` and `unstable` are derived from this.
     state: FetchState,
     /// Where the buffered response ends, including markers and aborted records.
@@ -166,6 +178,7 @@ impl Place {
             validates: false,
             confirmed: None,
             unstable: false,
+            paused: None,
             state: FetchState::Unassigned,
             buffer_end: Offset::ZERO,
             preferred: None,
@@ -273,7 +286,7 @@ impl Place {
     }
 
     pub(crate) fn index_key(&self) -> IndexKey {
-        let is_read = self.assigned && !self.unstable || self.restore.is_some();
+        let is_read = self.assigned && !self.unstable && self.paused.is_none() || self.restore.is_some();
         (self.state, self.fetch_target().filter(|_| is_read && !self.leader.stale))
     }
 }

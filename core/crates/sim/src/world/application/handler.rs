@@ -2,14 +2,13 @@
 //! send, send the offsets, commit, and seek back after an abort.
 
 use crate::application::{
-    ApplicationRefusal, CommitMode, Context, Effects, Exception, Handler, HandlerEvent, HandlerSettings, OnError,
-    Outcome, Output, Phase, Row, StoreFull, Task,
+    ApplicationRefusal, CommitMode, Exception, Handler, HandlerEvent, HandlerSettings, OnError, Phase, RetryWait,
 };
 use crate::command::TransactionStep;
 use crate::event::{ConsumerEvent, EventKind, Refusal};
 use crate::features::{FeatureRefusal, ShareProblem};
-use crate::ids::{ConsumerIndex, Offset, PartitionId, RecordId, Tick, TopicName};
-use crate::state::{Call, Consumer, Destination, Producer, Restore, TxnOffsets};
+use crate::ids::{ConsumerIndex, Offset, PartitionId, Tick};
+use crate::state::{Call, Consumer, PauseReason, Producer, Restore, TxnOffsets};
 use crate::transactions::ProducerStep;
 use crate::world::{Acting, World};
 use std::sync::Arc;
@@ -18,6 +17,8 @@ use std::sync::Arc;
 enum Step {
     Restore(PartitionId),
     FetchChangelog(Restore),
+    /// Ends a backoff that it has spent polling.
+    Resume(PartitionId, Tick),
     CommitFirst,
     Begin,
     SendResult,
@@ -39,7 +40,11 @@ impl World {
     }
 
     pub(in crate::world) fn handler_due(&self, consumer: &Consumer) -> Option<Tick> {
+        if consumer.handler()?.pool.is_some() {
+            return self.workers_due(consumer);
+        }
         Some(match self.next_handler_step(consumer)? {
+            Step::Resume(_, at) => at,
             Step::Attempt => consumer.busy_until,
             _ => self.tick,
         })
@@ -68,7 +73,7 @@ impl World {
                 let is_ready = !is_join || self.leader_of(partition).is_some();
                 return is_ready.then_some(Step::Restore(partition));
             }
-            (Phase::Idle, _) => return None,
+            (Phase::Idle, _) => return self.next_resume(consumer.id, handler),
             (Phase::Polled, _) if is_join && self.awaits_position(consumer.id) => return None,
             _ if producer.is_some_and(|it| !it.is_free()) => return None,
             (_, Some(AbortableError(_))) => Step::Abort,
@@ -90,6 +95,14 @@ impl World {
                 _ => Step::Commit,
             },
         })
+    }
+
+    fn next_resume(&self, id: ConsumerIndex, handler: &Handler) -> Option<Step> {
+        let paused = handler.backoffs.keys().filter_map(|partition| match self.place(id, *partition)?.paused? {
+            PauseReason::Backoff { until } => Some((until, *partition)),
+            _ => None,
+        });
+        paused.min().map(|(until, partition)| Step::Resume(partition, until))
     }
 
     fn next_restore_step(&self, id: ConsumerIndex, handler: &Handler) -> Option<Step> {
@@ -119,7 +132,7 @@ impl Acting<'_> {
         id: ConsumerIndex,
         settings: &Arc<HandlerSettings>,
     ) -> Result<(), Refusal> {
-        let running = self.world.consumer(id)?.handler().filter(|it| it.phase != Phase::Idle);
+        let running = self.world.consumer(id)?.handler().filter(|it| it.has_work());
         if let Some(producer) = settings.producer.map(|id| self.world.producer(id)).transpose()? {
             let is_taken = self.world.handler_with(producer.id).is_some_and(|owner| owner != id);
             if is_taken || producer.database_role().is_some() {
@@ -128,6 +141,9 @@ impl Acting<'_> {
             if producer.settings.transactional_id.is_some() && settings.commit != CommitMode::After {
                 return Err(ApplicationRefusal::CommitsOutsideTransaction(producer.id).into());
             }
+            if producer.settings.transactional_id.is_some() && settings.pool.is_some() {
+                return Err(ApplicationRefusal::TransactionalWorkers(producer.id).into());
+            }
         }
         let share = self.world.share_consumer(id);
         let is_transactional = settings.producer.is_some_and(|it| self.world.transacting(it).is_some());
@@ -135,13 +151,18 @@ impl Acting<'_> {
             return Err(FeatureRefusal::Consumer(id, ShareProblem::CannotRelease).into());
         } else if share.is_some() && (is_transactional || settings.is_manual || settings.offset_store().is_some()) {
             return Err(FeatureRefusal::Consumer(id, ShareProblem::NoOffsets).into());
+        } else if share.is_some() && (settings.pool.is_some() || settings.retry_wait == RetryWait::Pause) {
+            return Err(ApplicationRefusal::ShareCannotPause(id).into());
         }
         let consumer = self.world.consumer(id)?.clone();
         self.world.check_operator(&consumer, settings)?;
         let is_disrupted = |old: &HandlerSettings| {
             let swaps_store = old.operator != settings.operator
                 && (old.operator.has_changelog() || settings.operator.has_changelog());
-            swaps_store || settings.is_manual || old.producer.is_some_and(|old| Some(old) != settings.producer)
+            swaps_store
+                || settings.is_manual
+                || old.pool != settings.pool
+                || old.producer.is_some_and(|old| Some(old) != settings.producer)
         };
         if running.is_some_and(|it| is_disrupted(&it.settings)) {
             return Err(ApplicationRefusal::Busy(id).into());
@@ -159,6 +180,9 @@ impl Acting<'_> {
     /// Handles [`World::handler_due`].
     pub(in crate::world) fn run_handler(&mut self, id: ConsumerIndex) {
         let Some(consumer) = self.world.consumers.get(&id) else { return };
+        if consumer.handler().is_some_and(|handler| handler.pool.is_some()) {
+            return self.run_workers(id);
+        }
         let Some((step, handler)) = self.world.next_handler_step(consumer).zip(consumer.handler().cloned()) else {
             return;
         };
@@ -174,10 +198,8 @@ impl Acting<'_> {
                 self.enter(id, Phase::Processing);
                 self.call_if_transactional(id, Call::Transaction(TransactionStep::Begin));
             }
-            Step::Attempt => {
-                let Some(task) = handler.tasks.peek() else { return };
-                self.on(task.partition, |acting| acting.attempt_task(id, &handler, task));
-            }
+            Step::Attempt => self.attempt_task(id, &handler),
+            Step::Resume(partition, _) => self.on(partition, |acting| acting.set_paused(id, None)),
             Step::Interrupt => {
                 self.rewind(id, &handler, |(_, unhandled)| unhandled);
                 self.flush_output(id, &handler);
@@ -212,102 +234,17 @@ impl Acting<'_> {
         self.on(partition, |acting| acting.emit_handler(id, HandlerEvent::Restored { to }));
     }
 
-    fn stored_offset(&self, id: ConsumerIndex, handler: &Handler, partition: PartitionId) -> Option<Offset> {
+    pub(super) fn stored_offset(&self, id: ConsumerIndex, handler: &Handler, partition: PartitionId) -> Option<Offset> {
         let database = self.world.databases().get(&handler.settings.offset_store()?)?;
         database.offsets.get(&(self.world.group_of(id), partition)).copied()
     }
 
     /// `None` if the consumer has lost the partition.
-    fn position(&self, id: ConsumerIndex, partition: PartitionId) -> Option<Offset> {
+    pub(super) fn position(&self, id: ConsumerIndex, partition: PartitionId) -> Option<Offset> {
         self.world.place(id, partition).filter(|place| place.assigned).map(|place| place.position)
     }
 
-    pub(super) fn attempt_task(&mut self, id: ConsumerIndex, handler: &Handler, task: &Task) {
-        let (settings, offset, origin) = (&handler.settings, task.offset, task.row.origin);
-        let next_record = self.world.handler_producer(id).map(Producer::current_record);
-        if settings.fails_on(&task.row) {
-            return self.fail_task(id, handler, task, next_record);
-        }
-        if let Some(service) = settings.service {
-            let first_failure = self.world.stores.first_failures.get(&(service.name, origin)).copied();
-            if service.fails(self.world.seed, origin, first_failure, self.world.tick) {
-                self.emit_handler(id, HandlerEvent::CallFailed { offset, service: service.name });
-                return self.fail_task(id, handler, task, next_record);
-            }
-        }
-        let Ok(source) = self.world.consumer(id).map(Consumer::topic) else { return };
-        let context = Context {
-            source,
-            output: settings.output.filter(|_| next_record.is_some()),
-            rekey: settings.rekey,
-            keeps_timestamp: settings.keeps_timestamp,
-            next_record,
-            store: handler.stores.get(&task.partition),
-            other_store: settings.operator.copartition(task.partition, source).and_then(|id| handler.stores.get(&id)),
-        };
-        match settings.operator.apply(task, context) {
-            Ok(effects) => self.complete_task(id, (handler, task), effects, next_record),
-            Err(StoreFull) => self.throw(id, Exception::StoreFull(offset)),
-        }
-    }
-
-    fn complete_task(
-        &mut self,
-        id: ConsumerIndex,
-        (handler, task): (&Handler, &Task),
-        Effects { outcome, mut outputs, changes }: Effects,
-        next_record: Option<RecordId>,
-    ) {
-        let (offset, size_bytes) = (task.offset, task.row.size_bytes());
-        let is_stale = self.stored_offset(id, handler, task.partition).is_some_and(|stored| offset < stored);
-        let row = handler.settings.database.filter(|_| outcome == Outcome::Forwarded).and_then(|(name, mode)| {
-            Some((name, self.world.databases().get(&name)?.write_outcome(mode, task.row.origin, is_stale)))
-        });
-        let results = outputs.split_off(outputs.len().min(1));
-        let first = next_record.zip(outputs.pop());
-        let output = first.as_ref().map(|(record, output)| (*record, output.topic));
-        self.emit_handler(id, HandlerEvent::Processed { offset, outcome, output, results, changes, row, size_bytes });
-        first.into_iter().for_each(|(record, output)| self.send_output(record, output));
-    }
-
-    fn send_result(&mut self, id: ConsumerIndex, handler: &Handler) {
-        let record = self.world.handler_producer(id).map(Producer::current_record);
-        let Some((record, result)) = record.zip(handler.results.peek()) else { return };
-        self.emit_handler(id, HandlerEvent::ResultSent { record, result: result.clone() });
-        self.send_output(record, result.clone());
-    }
-
-    fn fail_task(&mut self, id: ConsumerIndex, handler: &Handler, task: &Task, next_record: Option<RecordId>) {
-        let (settings, offset) = (&handler.settings, task.offset);
-        let attempt = 1 + self.world.stores.deferrals.get(&task.record).copied().unwrap_or(0);
-        let retry_topic = settings.retry_topic.filter(|it| attempt <= it.attempts).map(|it| it.topic);
-        match (settings.on_error, next_record) {
-            _ if handler.failed_attempts < settings.retries => {
-                self.emit_handler(id, HandlerEvent::WillRetry { offset, failed_attempts: handler.failed_attempts + 1 });
-            }
-            _ if let Some(output) = next_record.zip(retry_topic) => {
-                self.emit_handler(id, HandlerEvent::Deferred { offset, output, attempt });
-                self.set_aside(output, task.row.clone());
-            }
-            (OnError::Release, _) => self.release_task(id),
-            (OnError::Skip, _) => self.emit_handler(id, HandlerEvent::Skipped { offset }),
-            (OnError::DeadLetter(topic), Some(record)) => {
-                self.emit_handler(id, HandlerEvent::DeadLettered { offset, output: (record, topic) });
-                self.set_aside((record, topic), task.row.clone());
-            }
-            (OnError::Crash | OnError::DeadLetter(_), _) => self.throw(id, Exception::BadRecord(offset)),
-        }
-    }
-
-    fn set_aside(&mut self, (record, topic): (RecordId, TopicName), row: Row) {
-        self.send_output(record, Output { topic, partition: None, row, timestamp: None });
-    }
-
-    fn send_output(&mut self, record: RecordId, Output { topic, partition, row, timestamp }: Output) {
-        self.send_row(record.producer, Destination { topic, partition }, row, timestamp);
-    }
-
-    fn flush_output(&mut self, id: ConsumerIndex, handler: &Handler) {
+    pub(super) fn flush_output(&mut self, id: ConsumerIndex, handler: &Handler) {
         self.enter(id, Phase::Flushing);
         if let Some(producer) = handler.settings.producer {
             _ = self.call_producer(producer, Call::Flush);
@@ -349,14 +286,14 @@ impl Acting<'_> {
         }
     }
 
-    fn throw(&mut self, id: ConsumerIndex, exception: Exception) {
+    pub(super) fn throw(&mut self, id: ConsumerIndex, exception: Exception) {
         self.emit_handler(id, HandlerEvent::Threw(exception));
         _ = self.crash(id.into(), None);
     }
 
     /// Returns whether `close()` has to wait for the handler.
     pub(in crate::world) fn defer_close(&mut self, id: ConsumerIndex) -> bool {
-        let is_working = self.world.handler(id).is_some_and(|it| it.phase != Phase::Idle);
+        let is_working = self.world.handler(id).is_some_and(Handler::has_work);
         if is_working {
             self.emit_handler(id, HandlerEvent::CloseRequested);
         }

@@ -22,7 +22,8 @@ fn timestamps(place: &Place) -> impl Iterator<Item = i64> {
 impl World {
     /// The oldest buffered response that needn't wait.
     pub(in crate::world) fn next_input(&self, consumer: &Consumer) -> Option<NextInput> {
-        let mut buffered = consumer.fetcher.buffer.iter().copied();
+        let is_paused = |partition| self.place(consumer.id, partition).is_some_and(|place| place.paused.is_some());
+        let mut buffered = consumer.fetcher.buffer.iter().copied().filter(|partition| !is_paused(*partition));
         if !consumer.holds_records() {
             return buffered.next().map(|partition| NextInput { partition, limit: None });
         }

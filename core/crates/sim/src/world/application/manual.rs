@@ -13,10 +13,10 @@ impl Acting<'_> {
         let Some(id) = self.world.handler_with(*producer) else { return false };
         let handler = self.world.handler(id).filter(|it| it.settings.is_manual && it.settings.output == Some(topic));
         let Some(handler) = handler.cloned() else { return false };
-        let Some(task) = handler.tasks.peek().filter(|it| it.row.key == *key && it.row.value == *value) else {
+        if !handler.tasks.peek().is_some_and(|task| task.row.key == *key && task.row.value == *value) {
             return false;
-        };
-        self.on(task.partition, |acting| acting.attempt_task(id, &handler, task));
+        }
+        self.attempt_task(id, &handler);
         true
     }
 

@@ -5,12 +5,14 @@ mod handler;
 mod inputs;
 mod manual;
 mod restore;
+mod task;
 mod topics;
+mod workers;
 
-use crate::application::{ApplicationRefusal, Database, DatabaseName, Handler, Phase, Row};
+use crate::application::{ApplicationRefusal, Database, DatabaseName, Handler, OutageKind, Phase, Row, ServiceState};
 use crate::bytes::Record;
 use crate::command::{Keys, Polls, RecordTemplate, Timestamp, Values};
-use crate::event::Refusal;
+use crate::event::{ClusterEvent, EventKind, Refusal};
 use crate::ids::{ConsumerIndex, GroupId, Offset, PartitionId, ProducerIndex, RecordId, Tick};
 use crate::state::{BlockingCall, Call, CommitKind, Destination, Process, SendCall};
 use crate::world::{Acting, World};
@@ -26,8 +28,7 @@ pub(super) struct Stores {
     pub origins: RedBlackTreeMapSync<RecordId, RecordId>,
     /// How often each record in a retry topic has been sent there. It stands for a header.
     pub deferrals: RedBlackTreeMapSync<RecordId, u32>,
-    /// When a service first failed for the record with this origin.
-    pub first_failures: RedBlackTreeMapSync<(DatabaseName, RecordId), Tick>,
+    pub services: LiteMap<DatabaseName, ServiceState>,
     /// The records that have advanced a group's stream time. It stands for the metadata of committed offsets.
     pub stream_times: RedBlackTreeMapSync<(GroupId, PartitionId, Offset), Tick>,
 }
@@ -40,6 +41,12 @@ impl World {
     #[must_use]
     pub fn databases(&self) -> &LiteMap<DatabaseName, Database> {
         &self.stores.databases
+    }
+
+    /// The services that handlers call.
+    #[must_use]
+    pub fn services(&self) -> &LiteMap<DatabaseName, ServiceState> {
+        &self.stores.services
     }
 
     /// The record that this one was made from, through any number of handlers and relays.
@@ -81,6 +88,20 @@ impl World {
 }
 
 impl Acting<'_> {
+    /// The `service` command.
+    pub(super) fn set_outage(
+        &mut self,
+        service: DatabaseName,
+        outage: Option<OutageKind>,
+        ms: Option<u32>,
+    ) -> Result<(), Refusal> {
+        if !self.world.services().contains_key(&service) {
+            return Err(ApplicationRefusal::NoSuchService(service).into());
+        }
+        self.emit(EventKind::Cluster(ClusterEvent::ServiceSet { service, outage, ms }));
+        Ok(())
+    }
+
     /// The callers have checked that the producer can send.
     fn send_row(&mut self, producer: ProducerIndex, to: Destination, row: Row, timestamp: Option<Tick>) {
         let records = RecordTemplate {

@@ -1,8 +1,8 @@
 //! Applies the events of handlers, databases and relays.
 
 use crate::application::{
-    Database, DatabaseEvent, DatabaseName, DatabaseRole, Handler, HandlerEvent, HandlerSettings, OutboxRow, Outcome,
-    Phase, Relay, RelayBatch, RowWrite, Task,
+    Attempt, Call, Database, DatabaseEvent, DatabaseName, DatabaseRole, Handler, HandlerEvent, HandlerSettings,
+    OutboxRow, Outcome, Phase, Pool, Relay, RelayBatch, RetryWait, RowWrite, Task,
 };
 use crate::ids::{ConsumerIndex, Offset, PartitionId, ProducerIndex, RecordId, Tick};
 use crate::pairs::map_of;
@@ -14,6 +14,16 @@ impl World {
     pub(in crate::world) fn at_handler(&mut self, id: ConsumerIndex, change: impl FnOnce(&mut Handler)) {
         if let Some(handler) = self.consumers.get_mut(&id).and_then(|consumer| consumer.handler.as_mut()) {
             change(Arc::make_mut(handler));
+        }
+    }
+
+    pub(super) fn at_pool(&mut self, id: ConsumerIndex, change: impl FnOnce(&mut Pool)) {
+        if self.handler(id).is_some_and(|handler| handler.pool.is_some()) {
+            self.at_handler(id, |handler| {
+                if let Some(pool) = &mut handler.pool {
+                    change(pool);
+                }
+            });
         }
     }
 
@@ -42,7 +52,13 @@ impl World {
             })
         });
         let tasks: Vec<_> = tasks.collect();
-        self.at_handler(id, |handler| tasks.into_iter().for_each(|task| handler.enqueue(task)));
+        let failures = self.failures_of(self.handler(id).and_then(|handler| handler.settings.producer));
+        self.at_handler(id, |handler| {
+            if handler.pool.is_some() && !handler.has_work() {
+                handler.failures_before = failures;
+            }
+            tasks.into_iter().for_each(|task| handler.enqueue(task));
+        });
         self.handler(id).is_some_and(|handler| !handler.settings.is_manual)
     }
 
@@ -50,7 +66,10 @@ impl World {
         match *event {
             HandlerEvent::Configured(ref settings) => self.configure_handler(id, settings),
             HandlerEvent::PhaseEntered(phase) => self.enter_phase(id, phase),
-            HandlerEvent::Processed { offset, outcome, output, ref results, ref changes, row, .. } => {
+            HandlerEvent::Processed { offset, outcome, output, ref results, ref changes, row, call, .. } => {
+                if let Some(call) = call {
+                    self.apply_call(id, call);
+                }
                 changes.iter().for_each(|change| self.change_store(partition, id, offset, change));
                 self.at_handler(id, |handler| results.iter().for_each(|it| handler.results.enqueue_mut(it.clone())));
                 self.finish_task(id, output.map(|(record, _)| record), row);
@@ -65,10 +84,11 @@ impl World {
             }
             HandlerEvent::DeadLettered { output: (record, _), .. } => self.finish_task(id, Some(record), None),
             HandlerEvent::Skipped { .. } => self.finish_task(id, None, None),
-            HandlerEvent::WillRetry { failed_attempts, .. } => {
-                self.at_handler(id, |handler| handler.failed_attempts = failed_attempts);
-                self.schedule_attempt(id);
+            HandlerEvent::WorkStarted { worker, .. } => {
+                self.at_pool(id, |pool| pool.start(worker.into()));
+                self.schedule_job(id, worker.into(), 0, 0);
             }
+            HandlerEvent::WillRetry { failed_attempts, backoff_ms, .. } => self.retry(id, failed_attempts, backoff_ms),
             HandlerEvent::TableRestored { ref entries } => {
                 self.at_handler(id, |handler| handler.unrestored.retain(|it| *it != partition));
                 self.drop_store(partition, id);
@@ -82,13 +102,7 @@ impl World {
                 self.advance_restore(partition, id, to);
             }
             HandlerEvent::RestoreFinished { .. } => self.end_restore(partition, id),
-            HandlerEvent::CallFailed { service, .. } => {
-                let task = self.consumers.get(&id).and_then(|it| it.handler()?.tasks.peek());
-                let failures = &mut self.stores.first_failures;
-                if let Some(key) = task.map(|task| (service, task.row.origin)).filter(|it| !failures.contains_key(it)) {
-                    failures.insert_mut(key, self.tick);
-                }
-            }
+            HandlerEvent::CallFailed { call, .. } => self.apply_call(id, call),
             HandlerEvent::Deferred { output: (record, _), attempt, .. } => {
                 self.stores.deferrals.insert_mut(record, attempt);
                 self.finish_task(id, Some(record), None);
@@ -104,13 +118,20 @@ impl World {
                 self.at_handler(id, |handler| handler.unrestored.retain(|it| *it != partition));
                 to.into_iter().for_each(|to| self.at_place(partition, id, |place| place.seek(to)));
             }
-            HandlerEvent::CloseRequested => self.at_handler(id, |handler| handler.close_requested = true),
+            HandlerEvent::CloseRequested => {
+                self.leave_idle_poll(id);
+                self.at_handler(id, |handler| handler.close_requested = true);
+                self.at_pool(id, Pool::close);
+            }
             HandlerEvent::Threw(_) => {}
         }
     }
 
     pub(in crate::world) fn configure_handler(&mut self, id: ConsumerIndex, settings: &Arc<HandlerSettings>) {
         settings.database.into_iter().for_each(|(name, _)| _ = self.database_mut(name));
+        if let Some(service) = settings.service {
+            self.stores.services.entry(service.name).or_default();
+        }
         // A partition that waits for its committed offset is restored once it has one.
         let places = self.places(id).filter(|(_, place)| !place.unstable || !settings.operator.has_changelog());
         let (assignment, failures) = (Vec::from_iter(places.map(|(id, _)| id)), self.failures_of(settings.producer));
@@ -122,6 +143,9 @@ impl World {
             let handler = consumer.handler.get_or_insert_with(|| Arc::new(Handler::new(Arc::default())));
             let handler = Arc::make_mut(handler);
             let old = std::mem::replace(&mut handler.settings, Arc::clone(settings));
+            if old.pool != settings.pool {
+                handler.pool = settings.pool.map(Pool::new);
+            }
             if old.producer != settings.producer {
                 handler.failures_before = failures;
             }
@@ -163,22 +187,68 @@ impl World {
         let is_aborted = (handler.phase, phase) == (Phase::Aborting, Phase::Idle);
         let free_at = self.tick.plus_ms(if is_aborted { handler.settings.retry_backoff_ms.into() } else { 0 });
         let failures = self.failures_of(handler.settings.producer);
+        self.leave_idle_poll(id);
         self.at_consumer(id, |consumer| consumer.busy_until = free_at);
         self.at_handler(id, |handler| handler.enter(phase));
         if phase == Phase::Processing {
-            self.at_handler(id, |handler| handler.failures_before = failures);
-            self.schedule_attempt(id);
+            self.at_handler(id, |handler| {
+                handler.failures_before = failures;
+                handler.load_failed_attempts();
+            });
+            self.schedule_attempt(id, 0);
         }
     }
 
-    fn schedule_attempt(&mut self, id: ConsumerIndex) {
-        let Some(handler) = self.consumers.get(&id).and_then(|it| it.handler()) else { return };
-        let Some(Task { row, timestamp, .. }) = handler.tasks.peek() else { return };
-        let backoff_ms = if handler.failed_attempts > 0 { handler.settings.retry_backoff_ms } else { 0 };
-        let work_ms = self.work_ms(id, [&row.key, &row.value].map(|text| text.as_deref().map(str::as_bytes)));
-        let due = (handler.settings.delay_ms > 0).then(|| timestamp.plus_ms(handler.settings.delay_ms.into()));
-        let busy_until = self.tick.plus_ms(backoff_ms.into()).max(due.unwrap_or(self.tick)).plus_ms(work_ms);
-        self.at_consumer(id, |consumer| consumer.busy_until = busy_until);
+    /// A loop whose workers have the records is inside `poll()` until it has something else to do.
+    fn leave_idle_poll(&mut self, id: ConsumerIndex) {
+        if self.handler(id).is_some_and(|handler| handler.pool.is_some() && !handler.is_busy()) {
+            let now = self.tick;
+            self.at_membership(id, |membership| membership.member.polled = now);
+        }
+    }
+
+    fn apply_call(&mut self, id: ConsumerIndex, call: Call) {
+        let Some(handler) = self.handler(id) else { return };
+        let Some((task, _)) = handler.current_task() else { return };
+        let (origin, has_key) = (task.row.origin, handler.settings.service.is_some_and(|it| it.has_idempotency_key));
+        self.stores.services.entry(call.service).or_default().apply(call, origin, has_key, self.tick);
+    }
+
+    fn retry(&mut self, id: ConsumerIndex, failed_attempts: u32, backoff_ms: u32) {
+        let Some(handler) = self.handler(id) else { return };
+        if let Some((worker, _)) = handler.pool.as_ref().and_then(Pool::next_due) {
+            self.schedule_job(id, worker, failed_attempts, backoff_ms);
+        } else if handler.settings.retry_wait == RetryWait::Pause {
+            self.at_handler(id, |handler| handler.back_off(failed_attempts));
+            self.schedule_attempt(id, 0);
+        } else {
+            self.at_handler(id, |handler| handler.failed_attempts = failed_attempts);
+            self.schedule_attempt(id, backoff_ms);
+        }
+    }
+
+    fn plan_attempt(&self, id: ConsumerIndex, Task { row, timestamp, .. }: &Task, backoff_ms: u32) -> Attempt {
+        let work_ms = self.work_ms(id, [&row.key, &row.value].map(|text| text.as_deref().map(str::as_bytes))).into();
+        let delay_ms = self.handler(id).map_or(0, |handler| handler.settings.delay_ms);
+        let due = if delay_ms > 0 { timestamp.plus_ms(delay_ms.into()) } else { self.tick };
+        Attempt { work_ms, done_at: self.tick.plus_ms(backoff_ms.into()).max(due).plus_ms(work_ms) }
+    }
+
+    fn schedule_attempt(&mut self, id: ConsumerIndex, backoff_ms: u32) {
+        let Some(task) = self.handler(id).and_then(|handler| handler.tasks.peek()) else { return };
+        let attempt = self.plan_attempt(id, task, backoff_ms);
+        self.at_handler(id, |handler| handler.attempt_ms = attempt.work_ms);
+        self.at_consumer(id, |consumer| consumer.busy_until = attempt.done_at);
+    }
+
+    fn schedule_job(&mut self, id: ConsumerIndex, worker: usize, failed_attempts: u32, backoff_ms: u32) {
+        let Some(job) = self.handler(id).and_then(|it| it.pool.as_ref()?.jobs[worker].as_ref()) else { return };
+        let attempt = self.plan_attempt(id, &job.task, backoff_ms);
+        self.at_pool(id, |pool| {
+            if let Some(job) = &mut pool.jobs[worker] {
+                (job.attempt, job.failed_attempts) = (attempt, failed_attempts);
+            }
+        });
     }
 
     pub(in crate::world) fn finish_task(
@@ -201,7 +271,7 @@ impl World {
         if let Some((name, RowWrite::Inserted | RowWrite::Duplicated { .. })) = row {
             self.database_mut(name).insert(task.row, task.record);
         }
-        self.schedule_attempt(id);
+        self.schedule_attempt(id, 0);
     }
 
     pub(super) fn apply_to_database(&mut self, id: ProducerIndex, name: DatabaseName, event: &DatabaseEvent) {

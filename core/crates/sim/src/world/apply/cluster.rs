@@ -1,5 +1,6 @@
 //! Applies the events of the cluster, its processes and its brokers.
 
+use crate::application::Outage;
 use crate::event::{BrokerEvent, ClusterEvent, ProcessEvent};
 use crate::ids::PartitionId;
 use crate::rules::commit_rule::CommitRule;
@@ -14,6 +15,10 @@ impl World {
         match event {
             ClusterEvent::ScheduleSet(schedule) => self.schedule = *schedule,
             ClusterEvent::ClusterStarted(settings) => self.start_cluster(settings),
+            ClusterEvent::ServiceSet { service, outage, ms } => {
+                let until = ms.map(|ms| self.tick.plus_ms(ms.into()));
+                self.stores.services.entry(*service).or_default().outage = outage.map(|kind| Outage { kind, until });
+            }
             ClusterEvent::StorageSet(rule) => {
                 self.topic.storage = *rule;
                 if *rule != StorageRule::Keep {

@@ -1,13 +1,13 @@
 //! Applies a consumer's events.
 
-use crate::application::Phase;
+use crate::application::Handler;
 use crate::command::ConsumerSettings;
 use crate::event::ConsumerEvent;
 use crate::groups::member::{Member, MemberTurn};
 use crate::ids::{ConsumerIndex, Offset, PartitionId, Tick};
 use crate::state::{
-    Asking, CommitKind, Consumer, FetchState, Fetcher, Folded, GroupMembership, LeaderKnown, NoOffset, Place, Process,
-    ResetCause,
+    Asking, CommitKind, Consumer, FetchState, Fetcher, Folded, GroupMembership, LeaderKnown, NoOffset, PauseReason,
+    Place, Process, ResetCause,
 };
 use crate::world::World;
 use std::sync::Arc;
@@ -61,6 +61,7 @@ impl World {
             }
             ConsumerEvent::PartitionRevoked { .. } => {
                 self.drop_store(partition, id);
+                self.at_handler(id, |handler| handler.revoke(partition));
                 self.at_place(partition, id, |at| *at = Place::new(at.leader));
             }
             ConsumerEvent::ConsumerRestarted { to, .. } => {
@@ -155,6 +156,8 @@ impl World {
             | ConsumerEvent::RecordsSkipped { .. }
             | ConsumerEvent::RowChanged { .. }
             | ConsumerEvent::RowLeft { .. } => self.apply_to_poll(partition, id, event),
+            ConsumerEvent::Paused(reason) => self.pause(partition, id, *reason),
+            ConsumerEvent::Resumed(_) => self.at_place(partition, id, |place| place.paused = None),
             ConsumerEvent::AutoCommitted => self.begin_auto_commit(id),
             ConsumerEvent::CommitConfirmed { offset } => {
                 self.at_place(partition, id, |at| at.confirmed = Some(*offset));
@@ -181,6 +184,11 @@ impl World {
             }
             ConsumerEvent::WorkTimeSet { ms } => self.at_consumer(id, |consumer| consumer.settings.work_ms = *ms),
         }
+    }
+
+    fn pause(&mut self, partition: PartitionId, id: ConsumerIndex, reason: PauseReason) {
+        self.at_place(partition, id, |place| place.paused = Some(reason));
+        self.at_pool(id, |pool| pool.has_paused |= reason == PauseReason::WorkersBusy);
     }
 
     pub(super) fn apply_member_turn(&mut self, id: ConsumerIndex, turn: MemberTurn, member: &Member) {
@@ -259,10 +267,14 @@ impl World {
         }
     }
 
-    /// Forgets the requests in flight, the commits that were to be retried and the handler's records.
+    /// Forgets the requests in flight, the commits that were to be retried, the pauses and the handler's records.
     fn reset_requests(&mut self, id: ConsumerIndex) {
         self.close_sessions(&|_, fetcher| fetcher.client == id.into());
-        self.at_handler(id, |handler| handler.enter(Phase::Idle));
+        self.at_handler(id, Handler::reset);
+        let paused = self.places(id).filter(|(_, place)| place.paused.is_some());
+        for partition in paused.map(|(partition, _)| partition).collect::<Vec<_>>() {
+            self.at_place(partition, id, |place| place.paused = None);
+        }
         self.at_consumer(id, |consumer| {
             consumer.fetcher = Fetcher { buffer: std::mem::take(&mut consumer.fetcher.buffer), ..Fetcher::default() };
             consumer.commits.pending.clear();

@@ -60,7 +60,7 @@ impl World {
             self.history.recorded_bytes = (self.history.recorded_bytes + after).saturating_sub(before);
             self.history.freed_bytes += before.saturating_sub(after);
         }
-        self.note_readers(partition, &event.kind);
+        self.extend_timeline(partition, event);
     }
 
     fn apply_kind(&mut self, partition: PartitionId, kind: &EventKind) {

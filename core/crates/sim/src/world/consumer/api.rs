@@ -6,7 +6,7 @@ use crate::groups::member::Member;
 use crate::ids::{ConsumerIndex, Offset, PartitionId};
 use crate::pairs::InOrder;
 use crate::rules::fold::Program;
-use crate::state::{CommitKind, Place};
+use crate::state::{CommitKind, PauseReason, Place};
 use crate::world::{Acting, Process, World};
 
 impl World {
@@ -43,7 +43,7 @@ impl World {
 
 impl Acting<'_> {
     /// Acts on each of these partitions, with the same trigger.
-    pub(super) fn for_partitions(
+    pub(in crate::world) fn for_partitions(
         &mut self,
         partitions: impl IntoIterator<Item = PartitionId>,
         mut act: impl FnMut(&mut Acting<'_>),
@@ -103,6 +103,33 @@ impl Acting<'_> {
         let from = place.ok_or(Refusal::NotAssigned(id, Some(self.partition)))?.position;
         self.emit(EventKind::Consumer(id, ConsumerEvent::PositionSought { from, to }));
         Ok(())
+    }
+
+    /// The `pause` command, or without a reason `resume`. Without a partition, it applies to all that are assigned.
+    pub(in crate::world) fn pause_or_resume(
+        &mut self,
+        id: ConsumerIndex,
+        partition: Option<PartitionId>,
+        reason: Option<PauseReason>,
+    ) -> Result<(), Refusal> {
+        self.world.running(id.into())?;
+        let mut partitions = self.world.required_assignment(id)?;
+        partitions.retain(|assigned| partition.is_none_or(|only| only == *assigned));
+        if partitions.is_empty() {
+            return Err(Refusal::NotAssigned(id, partition));
+        }
+        self.for_partitions(partitions, |acting| acting.set_paused(id, reason));
+        Ok(())
+    }
+
+    /// Pauses this partition, or without a reason resumes it.
+    pub(in crate::world) fn set_paused(&mut self, id: ConsumerIndex, reason: Option<PauseReason>) {
+        let event = match (self.view().place(id).and_then(|place| place.paused), reason) {
+            (before, Some(reason)) if before != Some(reason) => ConsumerEvent::Paused(reason),
+            (Some(before), None) => ConsumerEvent::Resumed(before),
+            _ => return,
+        };
+        self.emit_then(EventKind::Consumer(id, event));
     }
 
     pub(in crate::world) fn set_work_time(&mut self, id: ConsumerIndex, ms: u32) -> Result<(), Refusal> {

@@ -27,7 +27,7 @@ fn membership_error(error: ErrorCode) -> Option<GroupError> {
 
 impl Consumer {
     /// A classic member fails a commit itself unless it is stable (Kafka: `AbstractCoordinator.generationIfStable`).
-    pub(super) fn local_commit_error(&self) -> Option<ErrorCode> {
+    pub(in crate::world) fn local_commit_error(&self) -> Option<ErrorCode> {
         match self.member().filter(|member| member.settings.protocol == GroupProtocol::Classic)?.step {
             Step::Member => None,
             Step::Joining | Step::Syncing => Some(ErrorCode::RebalanceInProgress),
@@ -168,7 +168,7 @@ impl Acting<'_> {
         }
     }
 
-    fn queue_commit(&mut self, id: ConsumerIndex, kind: CommitKind, offsets: Vec<CommitOffset>) {
+    pub(in crate::world) fn queue_commit(&mut self, id: ConsumerIndex, kind: CommitKind, offsets: Vec<CommitOffset>) {
         let has_target = offsets.first().and_then(|first| self.world.commit_target(id, first.partition)).is_some();
         let commit = Box::new(self.world.new_commit(id, kind, offsets));
         self.emit_then(EventKind::Consumer(id, ConsumerEvent::CommitQueued(commit)));

@@ -6,6 +6,7 @@ mod fetcher;
 mod members;
 mod poll;
 mod positions;
-pub(super) mod readers;
+mod readers;
 mod responses;
 mod stand_ins;
+mod timeline;

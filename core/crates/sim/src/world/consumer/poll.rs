@@ -118,16 +118,19 @@ impl Acting<'_> {
         let Some(epoch) = batches.last().map(|batch| batch.leader_epoch()) else { return 0 };
         let (settings, returned) = (consumer.node.settings, consumer.position..=last);
         let count = u32::try_from(records.len()).unwrap_or(max_records);
-        let work_ms = if self.world.client_options(id.into()).is_some() {
+        let mut work_ms = Vec::new();
+        if settings.work_ms > 0 || self.world.client_options(id.into()).is_some() {
             let polled = batches.iter().flat_map(|it| &it.batch.records).filter(|it| returned.contains(&it.offset));
-            polled.map(|record| self.world.work_ms(id, [record.key.as_deref(), record.value.as_deref()])).sum()
-        } else {
-            i64::from(settings.work_ms).saturating_mul(count.into())
-        };
-        let busy_until = consumer.node.busy_until.max(self.world.tick).plus_ms(work_ms);
+            work_ms.extend(polled.map(|it| self.world.work_ms(id, [it.key.as_deref(), it.value.as_deref()])));
+        }
+        let total_ms = work_ms.iter().copied().map(i64::from).sum();
+        if total_ms == 0 {
+            work_ms = Vec::new();
+        }
+        let busy_until = consumer.node.busy_until.max(self.world.tick).plus_ms(total_ms);
         self.emit_then(EventKind::Consumer(
             id,
-            ConsumerEvent::RecordsRead { records, position: last.plus(1), epoch, busy_until },
+            ConsumerEvent::RecordsRead { records, position: last.plus(1), epoch, work_ms, busy_until },
         ));
         if let Some(program) = settings.program {
             batches.iter().for_each(|batch| self.run_program(id, program, batch, &returned));

@@ -1,34 +1,33 @@
-//! Who has read which partition of its group when. A picture of a group is drawn from it; it decides nothing, and is no
-//! part of a world's hash.
+//! Who has read which partition of a group when, going by its members' timelines.
 
-use crate::event::{ConsumerEvent, EventKind, ProcessEvent};
+use crate::consumer_timeline::Turn;
 use crate::groups::{GroupPhase, Lane};
-use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupId, GroupIndex, PartitionId, Tick};
+use crate::ids::{BrokerId, ConsumerIndex, GroupId, GroupIndex, PartitionId, Tick};
 use crate::world::{Process, World};
-use rpds::RedBlackTreeMapSync as Shared;
-
-/// Shared between snapshots: it grows with the run.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(in crate::world) struct Readers {
-    lanes: Shared<(GroupIndex, PartitionId), Lane>,
-    turns: Shared<(GroupIndex, Tick, ConsumerIndex), Turn>,
-}
-
-/// What became of a member, as a process.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Turn {
-    Starts,
-    Stops,
-    Crashes,
-    Freezes,
-    Resumes,
-}
 
 impl World {
     /// Who has read a partition for a group, until now.
     #[must_use]
     pub fn lane(&self, group: GroupIndex, partition: PartitionId) -> Lane {
-        self.history.readers.lanes.get(&(group, partition)).cloned().unwrap_or_default()
+        let mut changes = Vec::new();
+        for (member, timeline) in self.timelines() {
+            for claim in timeline.claims.get(&partition).into_iter().flat_map(|it| it.entries(Tick::ZERO..self.tick)) {
+                let reads = claim.value.is_some_and(|claim| claim.group == GroupId::Named(group) && !claim.is_frozen);
+                changes.push((claim.since, claim.event, member, reads));
+            }
+        }
+        changes.sort_by_key(|(at, event, ..)| (*at, *event));
+        let (mut lane, mut readers) = (Lane::default(), Vec::new());
+        for (at, _, member, reads) in changes {
+            if reads && !readers.contains(&member) {
+                readers.push(member);
+                lane.begin(member, at);
+            } else if !reads && readers.contains(&member) {
+                readers.retain(|reader| *reader != member);
+                lane.end(member, at);
+            }
+        }
+        lane
     }
 
     /// The groups that have a member whose process has not ended, or else the last one.
@@ -72,9 +71,14 @@ impl World {
     }
 
     /// When members of a group came and went.
-    pub fn turns_of(&self, group: GroupIndex) -> impl Iterator<Item = (Tick, ConsumerIndex, Turn)> {
-        let all = self.history.readers.turns.iter();
-        all.filter(move |((of, ..), _)| *of == group).map(|((_, at, member), turn)| (*at, *member, *turn))
+    pub fn turns_of(&self, group: GroupIndex) -> impl Iterator<Item = (Tick, ConsumerIndex, Turn)> + use<> {
+        let mut all = Vec::new();
+        for (member, timeline) in self.timelines() {
+            let turns = timeline.turns.entries(Tick::ZERO..self.tick).filter(|it| it.value.0 == GroupId::Named(group));
+            all.extend(turns.map(|turn| (turn.since, member, turn.value.1)));
+        }
+        all.sort_by_key(|(at, ..)| *at);
+        all.into_iter()
     }
 
     /// The broker that coordinates a group; none while nobody leads its partition.
@@ -88,63 +92,5 @@ impl World {
     pub fn group_state(&self, group: GroupIndex) -> Option<(GroupPhase, i32)> {
         let coordinated = self.coordinated(self.coordinator_of(group)?, group)?;
         Some((coordinated.state(), coordinated.epoch()))
-    }
-
-    /// Notes what this event, which has just changed the world, means for who reads what.
-    pub(in crate::world) fn note_readers(&mut self, partition: PartitionId, kind: &EventKind) {
-        match kind {
-            EventKind::Consumer(consumer, ConsumerEvent::PartitionAssigned { .. } | ConsumerEvent::AwaitsReset(_)) => {
-                self.note_lane(*consumer, partition, true)
-            }
-            EventKind::Consumer(consumer, ConsumerEvent::PartitionRevoked { .. }) => {
-                self.note_lane(*consumer, partition, false)
-            }
-            EventKind::Consumer(consumer, ConsumerEvent::ConsumerAdded { .. })
-            | EventKind::Process(ProcessEvent::Started { at: Endpoint::Consumer(consumer) }) => {
-                self.note_turn(*consumer, Turn::Starts);
-            }
-            EventKind::Process(ProcessEvent::Crashed { at: Endpoint::Consumer(consumer), .. }) => {
-                self.note_all(*consumer, false);
-                self.note_turn(*consumer, Turn::Crashes);
-            }
-            EventKind::Consumer(consumer, ConsumerEvent::Closed) => self.note_turn(*consumer, Turn::Stops),
-            EventKind::Process(ProcessEvent::Froze { at: Endpoint::Consumer(consumer) }) => {
-                self.note_all(*consumer, false);
-                self.note_turn(*consumer, Turn::Freezes);
-            }
-            EventKind::Process(ProcessEvent::Thawed { at: Endpoint::Consumer(consumer) }) => {
-                self.note_all(*consumer, true);
-                self.note_turn(*consumer, Turn::Resumes);
-            }
-            _ => {}
-        }
-    }
-
-    /// The member that begins to read everything that it has, or stops.
-    fn note_all(&mut self, member: ConsumerIndex, reads: bool) {
-        let partitions: Vec<PartitionId> = match reads {
-            true => self.places(member).map(|(partition, _)| partition).collect(),
-            // What it has lost with its process is not among its places any more.
-            false => self.partitions(),
-        };
-        partitions.into_iter().for_each(|partition| self.note_lane(member, partition, reads));
-    }
-
-    fn note_lane(&mut self, member: ConsumerIndex, partition: PartitionId, reads: bool) {
-        let GroupId::Named(group) = self.group_of(member) else { return };
-        let mut lane = self.lane(group, partition);
-        let was_reading = lane.readers().any(|reader| reader == member);
-        match (was_reading, reads) {
-            (false, true) => lane.begin(member, self.tick),
-            (true, false) => lane.end(member, self.tick),
-            _ => return,
-        }
-        self.history.readers.lanes.insert_mut((group, partition), lane);
-    }
-
-    fn note_turn(&mut self, member: ConsumerIndex, turn: Turn) {
-        if let GroupId::Named(group) = self.group_of(member) {
-            self.history.readers.turns.insert_mut((group, self.tick, member), turn);
-        }
     }
 }

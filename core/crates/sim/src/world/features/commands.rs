@@ -83,6 +83,11 @@ impl Acting<'_> {
             Command::Poll { consumer } if self.world.share_consumer(consumer).is_some() => {
                 self.poll_by_hand(consumer)?
             }
+            Command::Pause { consumer } | Command::Resume { consumer }
+                if self.world.share_consumer(consumer).is_some() =>
+            {
+                return Err(crate::application::ApplicationRefusal::ShareCannotPause(consumer).into());
+            }
             Command::Seek { consumer, .. }
             | Command::CommitOffset { consumer, .. }
             | Command::Deploy { consumer, .. }

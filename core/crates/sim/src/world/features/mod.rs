@@ -106,9 +106,9 @@ impl World {
     }
 
     /// How long a consumer works on a record.
-    pub(super) fn work_ms(&self, id: ConsumerIndex, key_and_value: [Option<&[u8]>; 2]) -> i64 {
+    pub(super) fn work_ms(&self, id: ConsumerIndex, key_and_value: [Option<&[u8]>; 2]) -> u32 {
         let slow_ms = self.client_options(id.into()).and_then(|options| options.slow_ms(key_and_value));
-        slow_ms.or_else(|| Some(self.consumers.get(&id)?.settings.work_ms)).unwrap_or(0).into()
+        slow_ms.or_else(|| Some(self.consumers.get(&id)?.settings.work_ms)).unwrap_or(0)
     }
 
     pub(super) fn feature_state(&self) -> &FeatureState {

@@ -301,6 +301,7 @@ fn affects_all_fetches(event: &EventKind) -> bool {
             | Command::Process { .. }
             | Command::UseDatabase { .. }
             | Command::Supervise { .. }
+            | Command::Service { .. }
             | Command::ShareConsumer { .. }
             | Command::ShareGroup { .. }
             | Command::Acknowledge(_)

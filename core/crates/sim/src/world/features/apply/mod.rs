@@ -96,7 +96,7 @@ impl World {
                 HandlerEvent::Processed { offset, .. } | HandlerEvent::Deferred { offset, .. } => {
                     self.mark(id, partition, offset, AcknowledgeType::Accept)
                 }
-                HandlerEvent::Skipped { offset } | HandlerEvent::DeadLettered { offset, .. } => {
+                HandlerEvent::Skipped { offset, .. } | HandlerEvent::DeadLettered { offset, .. } => {
                     self.mark(id, partition, offset, AcknowledgeType::Reject);
                 }
                 _ => {}
