@@ -6,6 +6,8 @@ mod faults;
 pub mod features;
 mod plan;
 mod shorten;
+mod template;
+pub mod work;
 
 pub use shorten::{shorten, still_violates};
 

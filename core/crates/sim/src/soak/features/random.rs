@@ -1,6 +1,7 @@
 //! Random scripts with the optional features and faults.
 
-use crate::random::{Purpose, draw};
+use crate::sample::Draws;
+use crate::soak::template::{make_choices, pick};
 
 /// In all of these, `{a|b}` is one of its choices, `@` is a broker and `%` a share consumer that runs by itself.
 const SET_UP: &str = "version 4
@@ -61,24 +62,15 @@ const RECOVERY: &str = "remote-store up latency.ms=20\nstart 1\nstart 2\nstart 3
 
 #[must_use]
 pub fn script(seed: u64) -> String {
-    let mut count = 0;
-    let mut below = |bound: usize| {
-        count += 1;
-        draw(seed, 0, Purpose::Script, count, bound as u64) as usize
-    };
+    let mut draws = Draws::new(seed);
     let mut text = format!("seed {seed}\n{SET_UP}");
     if seed % 3 == 2 {
         text = text.replace("producer p1", CACHED);
     }
     for _ in 0..10 {
-        let lines = MOVES[below(MOVES.len())].replace('@', ["1", "1", "2", "3"][below(4)]);
-        text += &lines.replace('%', ["c1", "c2"][below(2)]).replace("; ", "\n");
+        let lines = pick(&mut draws, MOVES).replace('@', pick(&mut draws, &["1", "1", "2", "3"]));
+        text += &lines.replace('%', pick(&mut draws, &["c1", "c2"])).replace("; ", "\n");
         text += "\nwait {0|15|60|300}\n";
     }
-    while let Some(open) = text.rfind('{') {
-        let close = open + text[open..].find('}').expect("braces are balanced");
-        let choices: Vec<_> = text[open + 1..close].split('|').map(str::to_owned).collect();
-        text.replace_range(open..=close, &choices[below(choices.len())]);
-    }
-    text + RECOVERY
+    make_choices(&mut draws, text) + RECOVERY
 }
