@@ -364,7 +364,7 @@ impl Handler {
         }
         let task = self.tasks.peek()?.clone();
         self.tasks.dequeue_mut();
-        self.backoffs.remove(&task.partition);
+        self.backoffs.retain(|partition, backoff| *partition != task.partition || backoff.offset > task.offset);
         self.load_failed_attempts();
         self.offsets.get_mut(&task.partition)?.1 = task.offset.plus(1);
         Some(task)

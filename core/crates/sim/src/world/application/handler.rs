@@ -132,7 +132,7 @@ impl Acting<'_> {
         id: ConsumerIndex,
         settings: &Arc<HandlerSettings>,
     ) -> Result<(), Refusal> {
-        let running = self.world.consumer(id)?.handler().filter(|it| it.has_work());
+        let running = self.world.consumer(id)?.handler().filter(|it| it.has_work() || !it.backoffs.is_empty());
         if let Some(producer) = settings.producer.map(|id| self.world.producer(id)).transpose()? {
             let is_taken = self.world.handler_with(producer.id).is_some_and(|owner| owner != id);
             if is_taken || producer.database_role().is_some() {

@@ -11,7 +11,7 @@ enum Step {
     Attempt(Tick),
     Pause,
     Resume,
-    Flush,
+    Flush(Tick),
     Commit,
     Finish,
     Close,
@@ -21,7 +21,7 @@ enum Step {
 impl World {
     pub(super) fn workers_due(&self, consumer: &Consumer) -> Option<Tick> {
         match self.next_workers_step(consumer)? {
-            Step::Attempt(at) => Some(at),
+            Step::Attempt(at) | Step::Flush(at) => Some(at),
             _ => Some(self.tick),
         }
     }
@@ -41,7 +41,12 @@ impl World {
         if let Some((worker, task)) = pool.next_start() {
             return Some(Step::Start { worker, partition: task.partition, offset: task.offset });
         }
-        self.next_loop_step(consumer, handler, pool).or(next_done_at.map(Step::Attempt))
+        match self.next_loop_step(consumer, handler, pool) {
+            Some(Step::Flush(at)) if next_done_at.is_some_and(|done_at| done_at <= at) => {
+                next_done_at.map(Step::Attempt)
+            }
+            step => step.or(next_done_at.map(Step::Attempt)),
+        }
     }
 
     fn next_loop_step(&self, consumer: &Consumer, handler: &Handler, pool: &Pool) -> Option<Step> {
@@ -52,11 +57,12 @@ impl World {
                 _ => Some(Step::Commit),
             },
             Phase::Committing => consumer.commits.pending.is_empty().then_some(Step::Finish),
-            _ if !pool.uncommitted.is_empty() && (pool.is_closing || consumer.local_commit_error().is_none()) => {
-                Some(Step::Flush)
-            }
+            _ if pool.is_closing && !pool.uncommitted.is_empty() => Some(Step::Flush(self.tick)),
             _ if pool.is_closing => (pool.next_due().is_none() && !consumer.is_closing).then_some(Step::Close),
-            _ => self.next_pause_step(consumer, pool),
+            _ if let Some(step) = self.next_pause_step(consumer, pool) => Some(step),
+            _ if pool.uncommitted.is_empty() || consumer.local_commit_error().is_some() => None,
+            // The loop polls between two commits, however fast its workers are. That takes a tick.
+            _ => Some(Step::Flush(self.tick.max(consumer.busy_until.plus_ms(1)))),
         }
     }
 
@@ -87,7 +93,7 @@ impl Acting<'_> {
             Step::Attempt(_) => self.attempt_task(id, &handler),
             Step::Pause => self.change_pauses(id, None, Some(PauseReason::WorkersBusy)),
             Step::Resume => self.change_pauses(id, Some(PauseReason::WorkersBusy), None),
-            Step::Flush => self.flush_output(id, &handler),
+            Step::Flush(_) => self.flush_output(id, &handler),
             Step::Commit => self.commit_finished(id, &handler),
             Step::Finish => self.enter(id, Phase::Idle),
             Step::Close => _ = self.close(id),

@@ -6,6 +6,7 @@ use crate::application::{
 };
 use crate::ids::{ConsumerIndex, Offset, PartitionId, ProducerIndex, RecordId, Tick};
 use crate::pairs::map_of;
+use crate::state::PauseReason;
 use crate::state::{Producer, Restore};
 use crate::world::World;
 use std::sync::Arc;
@@ -201,9 +202,25 @@ impl World {
 
     /// A loop whose workers have the records is inside `poll()` until it has something else to do.
     fn leave_idle_poll(&mut self, id: ConsumerIndex) {
-        if self.handler(id).is_some_and(|handler| handler.pool.is_some() && !handler.is_busy()) {
-            let now = self.tick;
+        let Some(consumer) = self.consumers.get(&id) else { return };
+        let has_workers = consumer.handler().is_some_and(|handler| handler.pool.is_some());
+        let (is_in_poll, now) = (consumer.next_poll_at().is_some(), self.tick);
+        if has_workers {
+            self.at_consumer(id, |consumer| consumer.fetcher.poll_capacity = 0);
+        }
+        if has_workers && is_in_poll {
             self.at_membership(id, |membership| membership.member.polled = now);
+        }
+    }
+
+    /// A consumer that moves past the record that it was going to retry has nothing left to wait for.
+    pub(super) fn drop_passed_backoff(&mut self, partition: PartitionId, id: ConsumerIndex, position: Offset) {
+        let backoff = self.handler(id).and_then(|handler| handler.backoffs.get(&partition));
+        if backoff.is_some_and(|backoff| backoff.offset < position) {
+            self.at_handler(id, |handler| _ = handler.backoffs.remove(&partition));
+            self.at_place(partition, id, |place| {
+                place.paused.take_if(|reason| matches!(reason, PauseReason::Backoff { .. }));
+            });
         }
     }
 
@@ -219,7 +236,14 @@ impl World {
         if let Some((worker, _)) = handler.pool.as_ref().and_then(Pool::next_due) {
             self.schedule_job(id, worker, failed_attempts, backoff_ms);
         } else if handler.settings.retry_wait == RetryWait::Pause {
-            self.at_handler(id, |handler| handler.back_off(failed_attempts));
+            let is_lost = |task: &&Task| !self.place(id, task.partition).is_some_and(|place| place.assigned);
+            let lost = handler.tasks.peek().filter(is_lost).map(|task| task.partition);
+            self.at_handler(id, |handler| {
+                handler.back_off(failed_attempts);
+                if let Some(partition) = lost {
+                    handler.revoke(partition);
+                }
+            });
             self.schedule_attempt(id, 0);
         } else {
             self.at_handler(id, |handler| handler.failed_attempts = failed_attempts);

@@ -76,9 +76,11 @@ impl World {
             ConsumerEvent::PositionSought { to, .. } => {
                 self.at_consumer(id, |consumer| consumer.stopped = None);
                 self.at_place(partition, id, |place| place.seek(to));
+                self.drop_passed_backoff(partition, id, to);
             }
             ConsumerEvent::PositionReset { to, .. } | ConsumerEvent::TruncationDetected { to, .. } => {
                 self.at_place(partition, id, |place| place.seek(to));
+                self.drop_passed_backoff(partition, id, to);
             }
             ConsumerEvent::PositionValidated => {
                 self.at_place(partition, id, |place| place.transition(FetchState::Fetching));

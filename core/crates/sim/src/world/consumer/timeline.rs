@@ -114,6 +114,8 @@ impl Recorder<'_> {
             let work = planned.filter(|span| matches!(span.value, ConsumerActivity::Working(_)));
             timeline.suspended = work.map(|span| (span.value, span.ms())).collect();
         } else if turn == Turn::Resumes {
+            // A handler that has no work left may still be in the backoff after an abort.
+            timeline.poll_loop.set(now, id, ConsumerActivity::Writing);
             let mut start = now;
             for (activity, ms) in std::mem::take(&mut timeline.suspended) {
                 timeline.poll_loop.set(start, id, activity);
@@ -154,12 +156,12 @@ impl Recorder<'_> {
 
     fn record_running(&mut self) {
         let (consumer, now, id) = (self.consumer, self.event.tick, self.event.id);
-        let has_polled = matches!(
-            self.event.kind,
+        let has_polled = match self.event.kind {
             EventKind::Consumer(_, ConsumerEvent::RecordsRead { .. })
-                | EventKind::Share(_, ShareEvent::Polled { .. })
-                | EventKind::Commanded(_)
-        );
+            | EventKind::Share(_, ShareEvent::Polled { .. }) => true,
+            EventKind::Commanded(_) => !consumer.is_handling() && consumer.stopped.is_none(),
+            _ => false,
+        };
         if has_polled {
             self.timeline.polls.truncate(now);
             self.timeline.polls.push(now, id, PollState::Returned);
