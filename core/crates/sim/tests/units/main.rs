@@ -11,11 +11,14 @@ mod pair;
 mod printing;
 mod reference;
 mod rollout;
+mod timelines;
 mod transaction_checks;
 mod transaction_coordinator;
 mod transactional_producer;
+mod work;
 
 use kafka_lab_model::{assignors, ids, settings};
 use kafka_lab_sim::{
-    command, deployment, event, features, fingerprint, groups, sample, soak, timeline, transactions, world,
+    application, command, consumer_timeline, deployment, event, features, fingerprint, groups, sample, soak, state,
+    timeline, transactions, world,
 };
