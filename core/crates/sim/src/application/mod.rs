@@ -4,6 +4,7 @@
 
 mod database;
 mod handler;
+mod handler_event;
 mod operator;
 mod pool;
 mod service;
@@ -13,10 +14,8 @@ pub use database::{
     Database, DatabaseEvent, DatabaseName, DatabaseRole, Destination, OutboxRow, Relay, Row, RowWrite, SaveMode,
     WriteMode,
 };
-pub use handler::{
-    Backoff, CommitMode, Exception, Failure, Handler, HandlerEvent, HandlerSettings, OnError, Phase, Rekey, RetryTopic,
-    RetryWait, Task,
-};
+pub use handler::{Backoff, CommitMode, Handler, HandlerSettings, OnError, Phase, Rekey, RetryTopic, RetryWait, Task};
+pub use handler_event::{Exception, Failure, HandlerEvent};
 pub use operator::{
     Aggregate, Emit, Entry, Function, Operator, Outcome, Output, Predicate, Store, StoreChange, StoreKey, Windows,
 };

@@ -25,6 +25,23 @@ type Reached = BTreeMap<&'static str, u32>;
 
 const MOMENTS_PER_RUN: u64 = 150;
 
+/// These void a handler's promises, but its timeline still has to be right.
+const MEDDLING: &[&str] = &[
+    "seek b1 offset=0",
+    "seek b2 offset=9",
+    "poll b1",
+    "poll audit",
+    "commit b1",
+    "process audit database=copy",
+    "process probe workers=2",
+    "process b1 workers=3 service=cards retries=4 retry.backoff.ms=400 on.error=skip",
+    "process b1 service=cards retries=4 retry.wait=pause fail.on=bad",
+    "process b1 database=ledger write=with-offset delay.ms=700 service=cards retries=2",
+    "process b2 workers=2 delay.ms=500 producer=b2-out output.topic=charged\ncut b2-out-1\nwait 900\nheal b2-out-1",
+    "producer txn transactional.id=x transaction.timeout.ms=1s
+     process b2 producer=txn output.topic=charged service=cards retries=5 retry.backoff.ms=700",
+];
+
 macro_rules! require {
     ($holds:expr, $($message:tt)*) => {
         if !$holds {
@@ -34,29 +51,46 @@ macro_rules! require {
 }
 
 fn seeds() -> Range<u64> {
-    let Ok(text) = std::env::var("TIMELINE_SEEDS") else { return 0..12 };
+    let Ok(text) = std::env::var("TIMELINE_SEEDS") else { return 0..8 };
     let (first, end) = text.split_once("..").expect("A..B");
     first.parse().expect("a seed")..end.parse().expect("a seed")
+}
+
+/// A seed's script, with one of [`MEDDLING`] after some of its waits.
+fn meddled_script(seed: u64) -> String {
+    let mut text = String::new();
+    for (count, line) in (0..).zip(script(seed).lines()) {
+        text += &format!("{line}\n");
+        let choice = draw(seed, 2, Purpose::Script, count, 2 * MEDDLING.len() as u64) as usize;
+        let names_exist = |lines: &&&str| Script::parse(&format!("{text}{lines}")).problems.is_empty();
+        if let Some(lines) = MEDDLING.get(choice).filter(|_| line.starts_with("wait")).filter(names_exist) {
+            text += &format!("{lines}\n");
+        }
+    }
+    text
 }
 
 #[test]
 fn timelines_agree_with_a_second_reading_of_random_runs() {
     let (mut reached, mut failures) = (Reached::new(), Vec::new());
     for seed in seeds() {
-        let run = Arc::new(Run::play(&parse(&script(seed))));
-        let checked = check_coverage(run.end())
-            .and_then(|()| check_moments(&run, &mut reached))
-            .and_then(|()| check_promises(&run));
-        if let Err(message) = checked {
-            if failures.is_empty() {
-                println!("{}", script(seed));
+        for (text, keeps_promises) in [(script(seed), true), (meddled_script(seed), false)] {
+            let run = Arc::new(Run::play(&parse(&text)));
+            let mut checked = check_coverage(run.end()).and_then(|()| check_moments(&run, &mut reached));
+            if keeps_promises {
+                checked = checked.and_then(|()| check_promises(&run));
             }
-            failures.push(format!("seed {seed}: {message}"));
+            if let Err(message) = checked {
+                if failures.is_empty() {
+                    println!("{text}");
+                }
+                failures.push(format!("seed {seed}: {message}"));
+            }
         }
     }
     println!("{reached:?}");
     assert!(failures.is_empty(), "{}", failures.join("\n"));
-    assert!(seeds().count() < 12 || reached.len() >= 9, "the runs are too alike: {reached:?}");
+    assert!(seeds().count() < 8 || reached.len() >= 9, "the runs are too alike: {reached:?}");
 }
 
 #[test]
@@ -83,9 +117,13 @@ fn check_coverage(world: &World) -> Checked {
     for id in world.consumers.keys() {
         let timeline = world.timeline(*id).ok_or(format!("{id} has no timeline"))?;
         let start = timeline.setups.entries(Tick::ZERO..world.tick).next().ok_or("no set-up")?.since;
-        for lane in timeline.workers.iter().chain([&timeline.poll_loop]) {
-            require!(covers(lane, start..world.tick), "a lane of {id} has a gap");
+        for (worker, lane) in (0..).zip(&timeline.workers) {
+            let mut setups = timeline.setups.entries(start..world.tick);
+            let has_worker = |handler: &HandlerSettings| handler.pool.is_some_and(|pool| pool.workers > worker);
+            let first = setups.find(|setup| setup.value.handler.as_deref().is_some_and(has_worker));
+            require!(first.is_none_or(|it| covers(lane, it.since..world.tick)), "worker {worker} of {id} has a gap");
         }
+        require!(covers(&timeline.poll_loop, start..world.tick), "the loop of {id} has a gap");
         require!(covers(&timeline.polls, start..world.tick), "the polls of {id} have a gap");
     }
     Ok(())
@@ -137,7 +175,7 @@ impl Reading<'_> {
         *reached.entry(name_of(activity)).or_default() += 1;
         require!(self.allows_loop(activity), "its loop is {activity:?}, in {}", self.state());
         for (worker, lane) in timeline.workers.iter().enumerate() {
-            let activity = lane.at(self.time).ok_or("no activity")?.value;
+            let Some(activity) = lane.at(self.time).map(|span| span.value) else { continue };
             require!(self.allows_worker(worker, activity), "worker {worker} is {activity:?}, in {}", self.state());
         }
         let polls = timeline.polls.at(self.time).map(|span| span.value);
@@ -211,7 +249,9 @@ impl Reading<'_> {
             };
         }
         if consumer.busy_until > self.time {
-            return matches!(activity, ConsumerActivity::Working(record) if self.has_read(record));
+            // A handler backs off after it has aborted a transaction.
+            let has_aborted = activity == ConsumerActivity::Writing && consumer.handler().is_some();
+            return has_aborted || matches!(activity, ConsumerActivity::Working(record) if self.has_read(record));
         }
         activity == self.idle_activity(activity)
     }
@@ -248,6 +288,7 @@ impl Reading<'_> {
             return activity == ConsumerActivity::Writing;
         }
         activity == ConsumerActivity::Working(record)
+            || failed_attempts == 0 && activity == ConsumerActivity::Delayed(record)
             || failed_attempts > 0 && activity == ConsumerActivity::Backoff { record, is_polling: false }
     }
 

@@ -246,7 +246,7 @@ impl World {
             });
             self.schedule_attempt(id, 0);
         } else {
-            self.at_handler(id, |handler| handler.failed_attempts = failed_attempts);
+            self.at_handler(id, |handler| handler.sleep(failed_attempts));
             self.schedule_attempt(id, backoff_ms);
         }
     }
