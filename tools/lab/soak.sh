@@ -5,6 +5,7 @@
 #        ./lab soak --evidence --seeds A..B
 #        ./lab soak --signals --seeds A..B
 #        ./lab soak --counts --seeds A..B
+#        ./lab soak --timelines --seeds A..B
 #        ./lab soak --designs --seeds A..B
 #        ./lab soak --second-opinion --seeds A..B
 #        ./lab soak --features --seeds A..B
@@ -22,6 +23,7 @@
 #   --evidence        adds harmless faults to each run instead, and replays it without the faults that its summary names
 #   --signals         compares the summary's signals with a second reading of the world instead
 #   --counts          crashes and rebalances a counting group instead, and compares its totals with its input
+#   --timelines       compares the timelines of consumers with handlers and faults with a second reading instead
 #   --designs         attacks a random design on the canvas instead, and tests its verdicts with random faults
 #   --second-opinion  plays a random design's exported settings at full size instead, and compares its verdicts
 #   --features        plays runs with share groups, tiered storage and reads from followers instead
@@ -59,6 +61,11 @@ if [[ " $* " =~ \ (--designs|--second-opinion)\  ]]; then
   need_rust
   [[ $mode == --designs ]] || exec cargo test --quiet --locked --workspace --test repository -- --nocapture opinion::
   exec cargo test --quiet --locked --test it -- --nocapture random_designs::the_verdicts
+fi
+if [[ $1 == --timelines ]]; then
+  [[ $* =~ ^--timelines\ --seeds\ [0-9]+\.\.[0-9]+$ ]] || wrong "--timelines only takes --seeds A..B"
+  need_rust
+  TIMELINE_SEEDS=$3 exec cargo test --quiet --locked -p kafka-lab-sim --test units -- --nocapture timelines_agree
 fi
 if [[ $1 == --toys ]]; then
   [[ $# == 1 || $* =~ ^--toys\ --every\ [1-9][0-9]*$ ]] || wrong "--toys only takes --every N"
