@@ -2,7 +2,7 @@
 //! what the broker made of it. For `partitions` it sends what a real producer sent, and compares where the records are.
 //! For `cleanings` it writes logs to be compacted, and holds its cleaner's files against those of the broker's.
 //! For `programs` it says what a scene's programs print and store.
-//! For `cluster`, `random`, `requests`, `pipelines` and `speed` it compares the lab with what a real cluster did.
+//! For `cluster`, `random`, `requests`, `pipelines`, `handlers` and `speed` it compares the lab with a real cluster.
 //! The other part, with the broker and its clients, is in `java/`.
 
 mod check;
@@ -13,6 +13,7 @@ mod designs;
 mod facts;
 mod features;
 mod graphs;
+mod handlers;
 mod keys;
 mod lines;
 mod members;
@@ -68,6 +69,8 @@ interop requests check|write SEEN
     compares the lab's responses with those; 'write' also updates the repository's sample
 interop pipelines check|write SEEN
     as 'stories', for joins and retry topics
+interop handlers check|write SEEN
+    as 'stories', for consumers that sleep, pause or have workers
 interop operators check|write SEEN
     compares the lab's operators with those of Kafka Streams; 'write' also updates the repository's sample
 interop pipelines failing CASE
@@ -127,6 +130,8 @@ fn run(words: &[&str]) -> Outcome<String> {
         ["requests", "write", seen] => requests::write(Path::new(seen)),
         ["operators", "check", seen] => operators::check(Path::new(seen)),
         ["operators", "write", seen] => operators::write(Path::new(seen)),
+        ["handlers", "check", seen] => handlers::check(Path::new(seen)),
+        ["handlers", "write", seen] => handlers::write(Path::new(seen)),
         ["pipelines", "check", seen] => pipelines::check(Path::new(seen)),
         ["pipelines", "write", seen] => pipelines::write(Path::new(seen)),
         ["pipelines", "failing", case] => pipelines::failing(case),

@@ -152,8 +152,8 @@ fn sink(topic: &str) -> String {
     )
 }
 
-/// Returns each database's rows.
-fn play(script: &str) -> Outcome<Destinations> {
+/// Plays a script in which nothing may be refused.
+pub(crate) fn run(script: &str) -> Outcome<Run> {
     let parsed = Script::parse(script);
     if let Some(problem) = parsed.problems.first() {
         return Err(format!("{problem:?} in\n{script}").into());
@@ -162,6 +162,12 @@ fn play(script: &str) -> Outcome<Destinations> {
     if let Some(event) = run.events().iter().find(|event| matches!(event.kind, EventKind::Refused(_))) {
         return Err(format!("{:?} in\n{script}", event.kind).into());
     }
+    Ok(run)
+}
+
+/// Returns each database's rows.
+fn play(script: &str) -> Outcome<Destinations> {
+    let run = run(script)?;
     let text = |field: &Option<String>| field.clone().unwrap_or_default();
     let databases = run.end().databases().iter().map(|(name, database)| {
         (name.to_string(), database.rows.iter().map(|row| text(&row.key) + ":" + &text(&row.value)).collect())

@@ -2,7 +2,7 @@
 # usage: ./lab interop segments|cleanings|partitions|programs
 #        ./lab interop cluster [--write] [STORY…]
 #        ./lab interop random|requests [--write] [--seeds A..B]
-#        ./lab interop pipelines|operators|speed [--write]
+#        ./lab interop pipelines|handlers|operators|speed [--write]
 #        ./lab interop designs|graphs
 #        ./lab interop exports [DESIGN|CHECK…]
 #        ./lab interop tools [--write] [TRANSCRIPT…]
@@ -32,6 +32,8 @@
 #                in tests/interop/request-differences.csv
 #   pipelines    runs joins and retry topics as Java programs, and compares the keys that match and the order in which
 #                records take effect (3 minutes). Needs kcat
+#   handlers     runs Java consumers that sleep past their poll interval, pause instead, are rebalanced while paused,
+#                and crash with workers, and compares what each member sees (3 minutes)
 #   operators    runs filters, branches, lookups, counts and windows in Kafka Streams' test driver, on 1,000 seeded
 #                inputs, and compares every output with the lab's (5 minutes)
 #   speed        checks the lab's gzip and lz4 batches with the dump tool and a consumer, and compares their sizes with
@@ -77,6 +79,8 @@ case "$*" in
   programs) verb=Programs ;;
   pipelines) verb=Pipelines patience_s=600 ;;
   'pipelines --write') verb=Pipelines patience_s=600 mode='write' ;;
+  handlers) verb=Handlers patience_s=600 ;;
+  'handlers --write') verb=Handlers patience_s=600 mode='write' ;;
   operators) verb=Operators patience_s=900 ;;
   'operators --write') verb=Operators patience_s=900 mode='write' ;;
   speed) verb=Speed ;;
