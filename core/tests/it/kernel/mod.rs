@@ -337,9 +337,9 @@ fn a_new_version_of_the_program_corrects_its_table_by_replaying() {
 }
 
 #[test]
-fn an_unknown_word_is_answered_with_every_word_there_is() {
+fn an_unknown_word_is_answered_with_the_nearest_command() {
     let problem = Script::parse("clustr brokers=2").problems.remove(0);
     let text = problem.to_string();
-    assert!(text.starts_with("line 1, column 1: found `clustr`; expected a command: cluster, "), "{text}");
-    assert!(HELP.iter().all(|help| text.contains(help.word)), "{text}");
+    assert!(text.starts_with("line 1, column 1: found `clustr`; expected a command, such as "), "{text}");
+    assert!(text.ends_with("did you mean `cluster`?"), "{text}");
 }
