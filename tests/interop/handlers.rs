@@ -1,9 +1,9 @@
 //! Compares the lab's handlers that sleep, pause and have workers with the programs of `java/src/Handlers.java`.
 
 use crate::{Outcome, pipelines, recorded};
+use kafka_lab::ids::{ConsumerIndex, Offset};
 use kafka_lab_sim::application::HandlerEvent;
 use kafka_lab_sim::event::{ConsumerEvent, EventKind};
-use kafka_lab_sim::ids::{ConsumerIndex, Offset};
 use kafka_lab_sim::world::World;
 use serde::Deserialize;
 use std::collections::BTreeMap;
