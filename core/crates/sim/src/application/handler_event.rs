@@ -119,7 +119,7 @@ pub enum Exception {
     SendFailed,
     /// Its producer has crashed, closed or had a fatal error.
     ProducerGone,
-    /// This record would take a store past [`Store::ENTRIES_MAX`].
+    /// This record would take a store past [`Store::ENTRIES_MAX`](super::Store::ENTRIES_MAX).
     StoreFull(Offset),
     /// A partition of its changelog doesn't exist.
     NoChangelog(PartitionId),

@@ -13,7 +13,7 @@ fn completed(line: &str) -> String {
 #[test]
 fn the_first_word_is_a_command() {
     assert_eq!(completed("dep"), "deploy");
-    assert_eq!(completed("se"), "send seek");
+    assert_eq!(completed("se"), "send seek service");
     assert_eq!(completed("send"), "");
     assert_eq!(completed("x"), "");
 }
