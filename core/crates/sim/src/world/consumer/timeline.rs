@@ -167,8 +167,10 @@ impl Recorder<'_> {
             self.timeline.polls.push(now, id, PollState::Returned);
         }
         // A heartbeat or a commit's reply leaves the plans as they are.
-        let changes_work = has_polled
-            || !matches!(&self.event.kind, EventKind::Consumer(_, event) if !matches!(event, ConsumerEvent::Handler(_)));
+        let changes_work = match &self.event.kind {
+            EventKind::Consumer(_, event) => has_polled || matches!(event, ConsumerEvent::Handler(_)),
+            _ => true,
+        };
         if changes_work {
             self.record_workers();
         }
