@@ -17,7 +17,7 @@ const LAYERS: [(&str, &str); 12] = [
         "mentions queries waits batch_bytes byte_flow metrics narration explain cast refusal cleanup summary \
          lag goal words remedy",
     ),
-    ("picture", "frame cluster external record_card close_up fold ideas"),
+    ("picture", "frame cluster consumer_chart external record_card close_up fold ideas"),
     ("play", "actions outcome experiment live drill toy link served"),
     ("checker", "checker worst_case"),
     ("inspect", "inspect cleanup"),

@@ -4,6 +4,7 @@
 
 pub mod close_up;
 pub mod cluster;
+pub mod consumer_chart;
 pub mod external;
 pub mod fold;
 pub mod frame;

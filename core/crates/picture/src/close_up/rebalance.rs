@@ -7,6 +7,7 @@ use kafka_lab_model::assignors::Assignor;
 use super::{Body, Scene};
 use crate::cluster::{Health, Tone};
 use crate::command::{GroupProtocol, Membership, OffsetReset};
+use crate::consumer_chart::busy_periods;
 use crate::event::{ConsumerEvent, EventKind, GroupEvent, NetworkEvent, ProcessEvent};
 use crate::groups::GroupPhase;
 use crate::groups::member::{MemberTurn, Step};
@@ -18,8 +19,6 @@ use crate::world::{Consumer, Process, Turn};
 /// How many records a lane has before its position, and after it.
 pub const READ_SLOTS: i64 = 4;
 const WAITING_MAX: usize = 30;
-/// A member that doesn't poll for this long counts as busy.
-const BUSY_MS: i64 = 1_000;
 const REFUSED: &str = "commit refused";
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -205,17 +204,13 @@ impl Scene<'_> {
     }
 
     fn member(self, consumer: &Consumer, start: Tick) -> GroupMember {
-        let (id, mut latest, mut busy, mut is_refused) = (consumer.id, None, Vec::new(), false);
+        let (id, mut latest, mut is_refused) = (consumer.id, None, false);
+        let busy = busy_periods(self.world, id, start..self.now);
+        let busy = busy.into_iter().map(|period| period.start.max(start).0..period.end.0).collect();
         for event in self.step_events() {
             match &event.kind {
-                EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { records, busy_until, .. })
-                    if *consumer == id =>
-                {
+                EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { records, .. }) if *consumer == id => {
                     latest = event.partition.zip(records.last().map(|(offset, _)| offset.0)).or(latest);
-                    busy.extend(
-                        (busy_until.0 - event.tick.0 >= BUSY_MS)
-                            .then(|| event.tick.max(start).0..busy_until.0.min(self.now.0)),
-                    );
                 }
                 EventKind::Consumer(consumer, ConsumerEvent::CommitRefused { .. }) if *consumer == id => {
                     is_refused = true

@@ -1,6 +1,6 @@
-//! What a client's card says about its handler and its database.
+//! What a client's card says about its handler, its service and its database.
 
-use kafka_lab_sim::application::{DatabaseName, DatabaseRole, Handler, SaveMode};
+use kafka_lab_sim::application::{DatabaseName, DatabaseRole, Handler, OutageKind, SaveMode};
 
 use super::{Note, Source};
 use crate::narration::count;
@@ -8,8 +8,8 @@ use crate::world::Producer;
 
 impl Source<'_> {
     pub(super) fn handler_notes(self, handler: &Handler) -> Vec<Note> {
-        let mut notes =
-            Vec::from_iter(handler.settings.output.map(|it| Note::WritesTo(self.world.names().resolve(it))));
+        let mut notes = Vec::from_iter(handler.settings.service.and_then(|service| self.outage_note(service.name)));
+        notes.extend(handler.settings.output.map(|it| Note::WritesTo(self.world.names().resolve(it))));
         notes.extend(handler.settings.database.into_iter().flat_map(|(name, _)| self.row_notes(name)));
         if handler.settings.operator.has_changelog() {
             let keys = handler.stores.values().map(|store| store.entries.size()).sum();
@@ -18,6 +18,13 @@ impl Source<'_> {
         }
         notes.extend(handler.retrying().map(|backoff| backoff.failed_attempts).max().map(Note::Retrying));
         notes
+    }
+
+    fn outage_note(self, service: DatabaseName) -> Option<Note> {
+        Some(match self.world.services().get(&service)?.outage_at(self.now)?.kind {
+            OutageKind::Down => Note::ServiceDown(service),
+            OutageKind::NoReply => Note::ServiceSilent(service),
+        })
     }
 
     pub(super) fn application_notes(self, producer: &Producer) -> Vec<Note> {

@@ -13,6 +13,7 @@ use crate::groups::GroupPhase;
 use crate::groups::member::{Member, Step};
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, GroupId, GroupIndex, Offset, PartitionId, TopicName};
 use crate::lag::{Reader, group_position, open_consumers, records_after, subscribes};
+use crate::state::PauseReason;
 use crate::transactions::ProducerStep;
 use crate::world::{Consumer, Process, Producer};
 use kafka_lab_sim::application::{DatabaseRole, SaveMode};
@@ -212,6 +213,7 @@ impl Source<'_> {
         let member = consumer.membership.as_ref().map(|membership| &membership.member);
         node.session = member.and_then(|member| self.member_session(member, node.health));
         if node.health == Health::Up {
+            node.notes.extend(self.pause_note(consumer.id, assigned.len()));
             node.notes.push(match member.map(|member| member.step) {
                 _ if consumer.stopped.is_some() => Note::NoOffset,
                 Some(Step::Outside | Step::Ended) => Note::NotInGroup,
@@ -223,6 +225,18 @@ impl Source<'_> {
         }
         node.notes.extend(consumer.handler().into_iter().flat_map(|handler| self.handler_notes(handler)));
         Client { node, connections, backlog, queues: Vec::new() }
+    }
+
+    /// Workers pause and resume with every poll, which is too brief to read.
+    fn pause_note(self, id: ConsumerIndex, assigned: usize) -> Option<Note> {
+        let is_lasting = |reason| reason != PauseReason::WorkersBusy;
+        let places = self.world.places(id).filter(|(_, place)| place.assigned && place.paused.is_some_and(is_lasting));
+        let paused: Vec<_> = places.map(|(partition, _)| partition).collect();
+        match paused.len() {
+            0 => None,
+            all if all == assigned => Some(Note::Paused(None)),
+            _ => Some(Note::Paused(Some(paused))),
+        }
     }
 
     fn member_session(self, member: &Member, health: Health) -> Option<Countdown> {

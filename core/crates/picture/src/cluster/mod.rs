@@ -44,6 +44,7 @@ pub use records::{Slot, log_size_bytes};
 pub use target::Target;
 pub use transfers::{HOP_MS, Transfer};
 pub(crate) use words::full_name;
+pub(crate) use words::partition_list;
 pub use words::{LABEL, Note, REPLAY_NOTE, TREND_LABEL, Tone, abbreviate, controller_label, zone_label};
 
 use crate::command::Link;

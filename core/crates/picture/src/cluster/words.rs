@@ -97,6 +97,10 @@ pub enum Note {
     Detail(String),
     /// With the keys that it has so far.
     Restoring(usize),
+    /// With the partitions, unless it has paused all of its own.
+    Paused(Option<Vec<PartitionId>>),
+    ServiceDown(DatabaseName),
+    ServiceSilent(DatabaseName),
 }
 
 /// How much attention a note deserves.
@@ -128,7 +132,7 @@ impl Note {
             Note::Disconnected | Note::Restoring(_) => Tone::Notice,
             Note::InTransaction(true) | Note::Compacted(_) | Note::DeletedBelow(_) | Note::Sent(_) => Tone::Notice,
             Note::AwaitsOldProcess(_) | Note::WithoutCommit(_) | Note::OpenTransaction(_) => Tone::Warning,
-            Note::UnderReplicated(_) | Note::OutOfSync(_) => Tone::Warning,
+            Note::UnderReplicated(_) | Note::OutOfSync(_) | Note::Paused(_) => Tone::Warning,
             _ => Tone::Danger,
         }
     }
@@ -183,6 +187,10 @@ impl fmt::Display for Note {
             Note::NotInGroup => f.write_str("not in the group"),
             Note::NoOffset => f.write_str("no valid offset"),
             Note::Finding(text) | Note::Detail(text) => f.write_str(text),
+            Note::Paused(None) => f.write_str("paused"),
+            Note::Paused(Some(partitions)) => write!(f, "paused {}", partition_list(partitions)),
+            Note::ServiceDown(name) => write!(f, "{name} is down"),
+            Note::ServiceSilent(name) => write!(f, "{name} doesn't reply"),
             Note::Busy => f.write_str("busy"),
             Note::Retrying(failures) => write!(f, "record failed {failures}×"),
             Note::Restoring(keys) => write!(f, "restoring: {}", count(*keys, "key")),
@@ -261,7 +269,7 @@ pub fn abbreviate(number: i64) -> String {
 }
 
 /// "orders-0, 2", or "12 partitions".
-pub(super) fn partition_list(partitions: &[PartitionId]) -> String {
+pub(crate) fn partition_list(partitions: &[PartitionId]) -> String {
     match partitions {
         [first, rest @ ..] if rest.len() < 3 && rest.iter().all(|other| other.topic == first.topic) => {
             rest.iter().fold(first.to_string(), |list, other| format!("{list}, {}", other.index))

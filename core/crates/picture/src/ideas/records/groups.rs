@@ -1,6 +1,7 @@
 //! A consumer group: who owns which partition, who holds the others up.
 
 use super::{Context, announce, consumers, draw};
+use crate::consumer_chart::busy_periods;
 use crate::event::{ConsumerEvent, EventKind};
 use crate::frame::picture::{Chip, Instrument, Tone, Verdict};
 use crate::frame::{Frame, GroupLane};
@@ -11,9 +12,6 @@ use crate::seam::Part;
 use crate::waits::at_coordinator;
 use crate::words::duration;
 use crate::world::{Consumer, Process};
-
-/// A member that doesn't poll for this long is drawn as busy.
-const BUSY_MS: i64 = 1_000;
 
 /// Makes the lanes start just before the step and cover this many seconds, until the run outlasts them: `seconds 15`.
 pub(super) fn seconds(context: &Context<'_>, args: &[&str], frame: &mut Frame) {
@@ -38,13 +36,9 @@ pub(super) fn members(context: &Context<'_>, _: &[&str], frame: &mut Frame) {
             group.stopped_ms = group.lanes.iter().map(|lane| lane.lane.stopped_ms(step_began, now)).sum();
         }
     }
-    for event in context.events() {
-        if let EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { busy_until, .. }) = event.kind
-            && busy_until.0 - event.tick.0 >= BUSY_MS
-            && busy_until > step_began
-        {
-            frame.picture.busy.push((consumer, event.tick..busy_until.min(now)));
-        }
+    for &id in context.world.consumers.keys() {
+        let periods = busy_periods(context.world, id, step_began..now);
+        frame.picture.busy.extend(periods.into_iter().map(|period| (id, period)));
     }
     for group in frame.groups.clone() {
         let chip = |lane: &GroupLane, solid, tone| {
