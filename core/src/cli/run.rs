@@ -7,6 +7,7 @@ mod refusals;
 use super::file_kind::FileKind;
 use super::{ERRORS_MAX, Exit, Streams};
 use crate::event::{ConsumerEvent, Event, EventKind};
+use crate::ids::Tick;
 use crate::link;
 use crate::parts::{Code, LINK_PARAMETER, code_in_script};
 use crate::summary::Summary;
@@ -14,11 +15,14 @@ use crate::text;
 use crate::timeline::{Moment, Run};
 use clap::Args;
 use kafka_lab_analysis::words::{Passage, describe_limit, describe_summary, folded_story, story, with_partitions};
+use kafka_lab_picture::cluster::Entity;
+use kafka_lab_picture::consumer_chart::ConsumerChart;
 use kafka_lab_picture::frame::{Window, describe, of_world};
 use kafka_lab_play::link::{Decoded, SharedRun};
 use kafka_lab_shell::player::Player;
 use kafka_lab_sim::application::{Exception, HandlerEvent};
 use kafka_lab_sim::command::{Parsed, Script};
+use kafka_lab_sim::world::World;
 use refusals::Refusals;
 use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
@@ -45,6 +49,9 @@ pub struct RunArgs {
     /// The chosen moment as text, as a screen reader would read it.
     #[arg(long)]
     frame: bool,
+    /// What each consumer was doing until the chosen moment, with long repetitions folded.
+    #[arg(long)]
+    timeline: bool,
     /// The hash of the simulation's state at the chosen moment.
     #[arg(long)]
     hash: bool,
@@ -52,7 +59,7 @@ pub struct RunArgs {
     #[arg(long)]
     events: bool,
     /// The summary's counts and findings, as JSON.
-    #[arg(long, conflicts_with_all = ["story", "unfold", "try_fixes", "frame", "hash", "events"])]
+    #[arg(long, conflicts_with_all = ["story", "unfold", "try_fixes", "frame", "timeline", "hash", "events"])]
     json: bool,
     /// A moment: how many events have happened, or the name of a mark. By default, the link's own moment or the
     /// script's end.
@@ -220,7 +227,8 @@ fn print(args: &RunArgs, run: &Run, moment: Moment, refusals: &Refusals, out: &m
         return writeln!(out, "{:#}", json::report(run, moment));
     }
     let happened = || run.events().iter().take(moment);
-    let is_default = !(args.story || args.summary || args.try_fixes || args.frame || args.hash || args.events);
+    let has_text = args.story || args.summary || args.try_fixes || args.frame || args.events;
+    let is_default = !(has_text || args.timeline || args.hash);
     if args.story || is_default {
         let events = happened().map(AsRef::as_ref).filter(|event| !refusals.consequences.contains(&event.id));
         if args.unfold {
@@ -248,10 +256,19 @@ fn print(args: &RunArgs, run: &Run, moment: Moment, refusals: &Refusals, out: &m
     if args.frame {
         write!(out, "{}", describe(&of_world(&run.world_at(moment), Window::ALL)))?;
     }
+    if args.timeline {
+        write!(out, "{}{}", if has_text { "\n" } else { "" }, timelines(&run.world_at(moment)))?;
+    }
     if args.hash {
         writeln!(out, "{:016x}", run.world_at(moment).hash())?;
     }
     Ok(())
+}
+
+fn timelines(world: &World) -> String {
+    let chart = |(id, _)| ConsumerChart::read(world, Entity::Member(id), Tick::ZERO..world.tick, world.tick);
+    let texts: Vec<_> = world.timelines().filter_map(chart).map(|chart| chart.describe()).collect();
+    if texts.is_empty() { "There are no consumers.\n".to_owned() } else { texts.join("\n") }
 }
 
 /// " [by 12, on 7 9]": what set it off, and what it rested on.

@@ -187,6 +187,20 @@ fn a_record_that_custom_code_acknowledges_without_storing_is_lost() {
 }
 
 #[test]
+fn a_timeline_is_printed_for_each_consumer_until_the_moment() {
+    let script = "version 4\ncluster brokers=1 offsets.topic.replication.factor=1\ntopic orders partitions=1\n\
+                  wait 200\nmark empty\nproducer checkout\nconsumer billing group.id=billing topic=orders work.ms=20\n\
+                  consumer audit group.id=audit topic=orders\nwait 5s\ntraffic checkout rate=20 topic=orders\n\
+                  wait 10s\nmark running\ncrash billing\nwait 2s";
+    let print = |at: &[&str]| play_text("timeline", script, &[&["--timeline"], at].concat()).1;
+    let (all, earlier) = (print(&[]), print(&["--at", "running"]));
+    assert!(all.starts_with("What billing has been doing") && all.contains("\n\nWhat audit has been doing"), "{all}");
+    assert!(all.contains("crashed for 2 s") && all.lines().count() < 40, "{all}");
+    assert!(earlier.contains("working on orders-0") && !earlier.contains("crashed"), "{earlier}");
+    assert_eq!(print(&["--at", "empty"]), "There are no consumers.\n");
+}
+
+#[test]
 fn unfold_prints_every_line() {
     let script = format!(
         "version 1\ncluster brokers=1 partitions=2\nproducer p1\n{}",
