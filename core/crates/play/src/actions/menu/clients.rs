@@ -14,7 +14,7 @@ use kafka_lab_sim::application::{CommitMode, HandlerSettings, WriteMode};
 
 use super::deploys::rolling_deploys;
 use super::servers::{network, process, restore};
-use super::{Item, Row, action, choice, duration, lines, row, shares, speed, tiers, words, zones};
+use super::{Item, Row, action, choice, duration, handlers, lines, row, shares, speed, tiers, words, zones};
 
 const KEY_COUNT: u32 = 20;
 
@@ -156,10 +156,15 @@ pub(super) fn group(world: &World, id: GroupIndex) -> Vec<Row> {
     ];
     if world.share_consumer(model.id).is_some() {
         let rows = shares::special_jobs(world, model).into_iter().chain([row("", actions), work(&members)]);
-        return rows.chain(writes(&members)).chain(shares::group(world, &name, &members)).collect();
+        return rows
+            .chain(writes(&members))
+            .chain(handlers::services(world, &members))
+            .chain(shares::group(world, &name, &members))
+            .collect();
     }
     let rows = [row("", actions).with_note(words::OFFSETS_REMAIN), work(&members)];
-    rows.into_iter().chain(writes(&members)).chain(rolling_deploys(world, &members)).collect()
+    let rows = rows.into_iter().chain(writes(&members)).chain(handlers::services(world, &members));
+    rows.chain(rolling_deploys(world, &members)).collect()
 }
 
 /// The lines that start another member like this one.
@@ -220,6 +225,8 @@ pub(super) fn consumer(world: &World, id: ConsumerIndex) -> Vec<Row> {
     let actions = process(world, id.into()).chain([action(words::REMOVE_CONSUMER, remove(world, id))]);
     [row("", actions), tiers::replay(world, id), work(&[consumer])]
         .into_iter()
+        .chain(handlers::pausing(world, consumer))
+        .chain(handlers::services(world, &[consumer]))
         .chain(shares::by_hand(world, consumer))
         .chain(zones::client(world, id.into()))
         .chain(writes(&[consumer]))

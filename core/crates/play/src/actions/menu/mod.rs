@@ -2,6 +2,7 @@
 
 mod clients;
 mod deploys;
+mod handlers;
 mod servers;
 pub mod settings;
 mod shares;

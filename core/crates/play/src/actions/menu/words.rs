@@ -55,6 +55,9 @@ pub const ACKS: &str = "acks (restarts the producer)";
 pub const LINGER: &str = "linger.ms (restarts the producer)";
 pub const WORK: &str = "Work per record";
 pub const WRITE_ROWS: &str = "Write rows by";
+pub const PAUSE: &str = "Pause its partitions";
+pub const RESUME: &str = "Resume its partitions";
+pub const NO_REPLY: &str = "No reply";
 pub const ADD_MEMBER: &str = "Add a member";
 pub const REMOVE_MEMBER: &str = "Remove a member";
 pub const REMOVE_GROUP: &str = "Remove this group";
@@ -95,10 +98,15 @@ pub const NO_SHRINKING: &str =
     "Kafka can't remove one partition. A client that still uses a deleted topic usually recreates it.";
 pub const REMOVAL_KEEPS_REPLICAS: &str = "Kafka won't replace its replicas, so move them away first.";
 pub const OFFSETS_REMAIN: &str = "A removed group's committed offsets stay until they expire.";
+pub const NO_REPLY_NOTE: &str = "With no reply, it does the work, but each call times out.";
 pub const ROLLING_NOTE: &str = "Every 10 s, one member closes cleanly and returns 2 s later.";
 pub const TRANSACTIONAL_NOTE: &str = "It only sends during a transaction. Begin one from its menu.";
 pub const AUTOMATIC_ELECTIONS: &str = "The controller also does this every five minutes.";
 pub const CLEANUP_NOTE: &str = "Brokers compact every 15 s, but only apply retention every five minutes.";
+
+pub fn service(name: impl std::fmt::Display) -> String {
+    format!("Service {name}")
+}
 
 pub fn in_transactions(topic: impl std::fmt::Display) -> String {
     format!("{topic}, in transactions")
