@@ -93,7 +93,8 @@ async fn run_list(parent: &Process, list: &List) -> u8 {
             continue;
         }
         // If one program is missing, the others would change the cluster and lose their output.
-        let is_missing = |it: &&Command| program(&it.words).is_some_and(|name| missing::advice(name).is_some());
+        let is_missing =
+            |it: &&Command| program(&it.words).is_some_and(|name| missing::advice_for(name, &it.words).is_some());
         let commands = pipeline.commands.iter().find(is_missing).map_or(&pipeline.commands[..], std::slice::from_ref);
         let pipes: Vec<Rc<Pipe>> = commands.iter().skip(1).map(|_| Rc::default()).collect();
         let stages = commands.iter().enumerate().map(|(index, command)| {
@@ -209,7 +210,7 @@ async fn execute(process: &Process, words: &[String]) -> Outcome {
     let expanded = match program(words) {
         Some("timeout") => return Box::pin(run_with_timeout(process, &typed[1..])).await,
         Some("watch") => return Box::pin(watch(process, &typed[1..])).await,
-        Some(name) if missing::advice(name).is_some() => vec![name.to_owned()],
+        Some(name) if missing::advice_for(name, words).is_some() => vec![name.to_owned()],
         Some(name) if name.starts_with("kafka-") => {
             [vec![name.to_owned()], expand(process, &typed[1..].join(" "))?].concat()
         }
@@ -220,7 +221,9 @@ async fn execute(process: &Process, words: &[String]) -> Outcome {
         _ if let Some(tool) = tools::find(name) => tool.execute(process, args).await,
         "kafka-run-class" => missing::run_class(process, args).await,
         "bash" | "sh" => run_shell(process, args).await,
-        program if let Some(advice) = missing::advice(program) => Err(missing::not_found(process, program, advice)),
+        program if let Some(advice) = missing::advice_for(program, args) => {
+            Err(missing::not_found(process, program, advice))
+        }
         _ => builtins::execute(process, name, args, typed).await,
     }
 }

@@ -31,8 +31,14 @@ const CLASSES: [(&str, &str); 23] = [
     ("kafka-transactions", ".TransactionsCommand"),
 ];
 
+/// [`advice`] for a command. `service kafka restart` means the system's program, and `service cards down` the lab's.
+pub(crate) fn advice_for(program: &str, words: &[String]) -> Option<&'static str> {
+    let is_of_system = |word: &String| matches!(word.as_str(), "start" | "stop" | "restart" | "reload" | "status");
+    if program == "service" && !words.iter().any(is_of_system) { None } else { advice(program) }
+}
+
 /// What to use instead of a well-known program that the lab doesn't have.
-pub(crate) fn advice(program: &str) -> Option<&'static str> {
+fn advice(program: &str) -> Option<&'static str> {
     Some(match program {
         _ if program == "kafka-run-class" || tools::find(program).is_some() => return None,
         "kafka-server-start" | "kafka-storage" => "The cluster is already running. To restart a broker, use `start 1`.",
