@@ -13,6 +13,8 @@ use crate::paint::text::{self, width_px};
 use crate::pictures::stage::layout::NARROW_WORLD_PX;
 
 const LINE: f64 = 18.0;
+/// For figures that must leave room for the ISR's tag under them.
+const TIGHT_LINE: f64 = 14.0;
 const INSET: f64 = 8.0;
 const FIGURE_GAP: f64 = 14.0;
 /// Left of a chart, for the numbers of its scale.
@@ -93,7 +95,7 @@ pub(super) fn heading(
     // A narrow world has room for short figures beside its producer, one above the other.
     if line.width + GAP < NARROW_WORLD_PX && figures.iter().all(|(_, width)| *width <= line.width - WRITER_PX) {
         let widest = figures.iter().map(|(_, width)| *width).fold(0.0, f64::max);
-        place(shapes, figures, rect(line.right() - widest, line.bottom() + 2.0, widest, height));
+        place(shapes, figures, rect(line.right() - widest, line.bottom() - 1.0, widest, TIGHT_LINE));
         // The stage begins with a gap, which may lie under the name's descenders.
         return (height - 3.0, name <= line.width);
     }

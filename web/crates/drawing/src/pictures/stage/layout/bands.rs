@@ -5,7 +5,7 @@ use kafka_lab_picture::frame::picture::{Focus, Host, Instrument, Verdict};
 use kafka_lab_picture::frame::{Frame, ReplicaRole};
 
 use super::cast::{Member, instruments_of};
-use super::{Detail, Layout, Relevance};
+use super::{Detail, Layout, NARROW_WORLD_PX, Relevance};
 use crate::kit::{machine, mark};
 use crate::paint::shape::{Bounds, rect};
 use crate::pictures::stage::instruments::{self, Block};
@@ -13,6 +13,8 @@ use crate::pictures::stage::layers::{isr, metadata, verdicts};
 
 /// Above the first broker, for the list of in-sync replicas.
 const ISR_ROW: f64 = 24.0;
+/// A toy's narrow world has two figures in its top right corner, which end this far down.
+const FIGURES_PX: f64 = 29.0;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Body {
@@ -104,7 +106,9 @@ impl Layout {
             let (tag, bottom) = (isr::tag_width(frame), self.height_px);
             let is_in_way = |area: &Bounds| area.right() + 4.0 > self.broker_span().end + 8.0 - tag;
             let above = self.bodies.iter().map(|body| body.bounds).chain(self.verdicts.iter().map(|it| it.bounds));
-            let free_from = above.filter(is_in_way).map(|area| area.bottom()).fold(0.0, f64::max);
+            let has_figures = self.flow.is_some() && self.width_px < NARROW_WORLD_PX;
+            let top = if has_figures { FIGURES_PX } else { 0.0 };
+            let free_from = above.filter(is_in_way).map(|area| area.bottom()).fold(top, f64::max);
             // A wire to another broker runs along the channel first.
             let has_wire =
                 self.bodies.iter().any(|it| !it.is_folded && !matches!(it.host, Host::Node(Endpoint::Producer(_))));
