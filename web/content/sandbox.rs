@@ -198,6 +198,8 @@ pub(super) mod counters {
         ["read", "Records that consumers have polled. A record counts once for each group, and again if it is reread."];
     pub(crate) const LOST: [&str; 2] =
         ["lost", "Records that are missing from their leader's log, although the producer reported no error."];
+    pub(crate) const FAILED: [&str; 2] =
+        ["failed", "Writes that ended in an error for their application. After a timeout, one may be stored anyway."];
     pub(crate) const SKIPPED: [&str; 2] =
         ["skipped", "Records that a group moved past, or that were deleted, before it had processed them."];
     pub(crate) const DUPLICATED: [&str; 2] = [

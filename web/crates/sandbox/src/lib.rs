@@ -3,6 +3,7 @@
 #![allow(clippy::redundant_closure, reason = "views share code only for closures that are written out in them")]
 
 mod attached;
+mod chart;
 mod clock;
 mod close_ups;
 mod counters;

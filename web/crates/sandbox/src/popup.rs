@@ -3,9 +3,11 @@
 use kafka_lab_picture::cluster::{Series, Target};
 use kafka_lab_play::actions::menu::{self, Item, Menu, Row, words as menu_words};
 use kafka_lab_shell::kafka_equivalent;
+use kafka_lab_sim::command::VERSION_WITHOUT_DEFAULT_TOPIC;
 use kafka_lab_sim::world::World;
 use leptos::prelude::*;
 
+use super::chart::chart;
 use super::close_ups::isolate_button;
 use super::counters::{Counter, explanation};
 use super::popover::{popover, popup_button};
@@ -91,7 +93,10 @@ fn menu(sandbox: Sandbox, target: Target) -> (String, AnyView) {
         Target::Entity(Entity::Partition(id)) => {
             (vec![record_viewer(sandbox), details::log(world, id)], Some(isolate_button(sandbox, id)))
         }
-        Target::Entity(Entity::Group(id)) => (vec![Some(details::offsets(world, id))], None),
+        Target::Entity(group @ Entity::Group(id)) => {
+            (vec![chart(sandbox, group), Some(details::offsets(world, id))], None)
+        }
+        Target::Entity(member @ Entity::Member(_)) => (vec![chart(sandbox, member)], None),
         Target::Entity(Entity::Producer(id)) if on_call.is_none() => {
             (Vec::new(), forms::send_record(sandbox, world, id))
         }
@@ -127,9 +132,14 @@ fn menu(sandbox: Sandbox, target: Target) -> (String, AnyView) {
     (title, view! { {details} {above} {nothing} {rows} {below} {commands} }.into_any())
 }
 
-/// A drill only offers what its rules allow.
+/// A script's version may lack a command, and a drill only offers what its rules allow.
 fn allowed_rows(sandbox: Sandbox, target: Target, mut rows: Vec<Row>) -> Vec<Row> {
     let session = sandbox.session.read();
+    if session.live().script().version() < VERSION_WITHOUT_DEFAULT_TOPIC {
+        for row in &mut rows {
+            row.items.retain(|item| item.is_current == Some(true) || session.parse(&item.script).is_some());
+        }
+    }
     if let (Some(on_call), Target::Entity(_)) = (sandbox.on_call.get(), target) {
         let is_allowed = |item: &Item| {
             let statements = session.parse(&item.script).unwrap_or_default();

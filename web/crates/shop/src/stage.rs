@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use kafka_lab_model::seam::Part;
+use kafka_lab_picture::cluster::Entity;
 use leptos::prelude::*;
 
 use crate::inspector::inspector;
@@ -80,11 +81,15 @@ pub fn stage(player: Player, heading: String, action: AnyView) -> AnyView {
     view! {
         <div class="shop-head"><h2>{heading}</h2><Counters counts/></div>
         <div class="stage-area">
-            <ClusterView frame pins on_select playing=clock.playing selects_records=true folds=true/>
+            <ClusterView frame pins on_select playing=clock.playing selects=is_log folds=true/>
         </div>
         {record_popover(record, logs)}
         {move || selected()}
         <div class="shop-transport">{play_button(clock)} {scrubber(clock, ().into_any())} {action}</div>
     }
     .into_any()
+}
+
+fn is_log(entity: Entity) -> bool {
+    matches!(entity, Entity::Partition(_))
 }

@@ -12,6 +12,7 @@ pub mod cluster_player;
 pub mod code_editor;
 pub mod command;
 pub mod compare;
+pub mod consumer_chart;
 pub mod contents;
 pub mod controls;
 pub mod definition;

@@ -51,6 +51,8 @@ pub struct SyncedRuns {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Snapshot {
     pub frame: Arc<ClusterFrame>,
+    /// The simulated time. The frame has the playback time instead.
+    pub now: Tick,
     pub counts: Counts,
     pub findings: Vec<FindingText>,
 }
@@ -144,7 +146,8 @@ impl Track {
             Some(step.map_or(SETUP_TIME, |step| Tick(schedule.time_of(step.position))))
         });
         let summary = self.folded.summary();
-        let mut frame = self.folded.frame(position.tick.min(run.end().tick), Some(Tick(ms)));
+        let now = position.tick.min(run.end().tick);
+        let mut frame = self.folded.frame(now, Some(Tick(ms)));
         frame.state.add_findings(&summary.findings);
         let is_harmed = |node: &&Node| node.notes.iter().any(|note| matches!(note, Note::Finding(_)));
         let subjects = frame.state.nodes().filter(is_harmed).map(|node| node.entity).collect();
@@ -153,7 +156,7 @@ impl Track {
         frame.adapt_to(Lesson::new(Terms::ALL, subjects));
         frame.state.groups = groups;
         let findings = summary.findings.iter().map(|finding| describe_finding(&run, finding)).collect();
-        Snapshot { frame: Arc::new(frame), counts: summary.counts, findings }
+        Snapshot { frame: Arc::new(frame), now, counts: summary.counts, findings }
     }
 }
 

@@ -53,6 +53,7 @@ fn conceal(frame: &mut ClusterFrame) {
     let is_symptom = |note: &Note| {
         use Note::{Finding, OpenTransaction, Retrying, SlowDisk, SlowLink, Unreachable};
         !matches!(note, Finding(_) | OpenTransaction(_) | Retrying(_) | SlowDisk(_) | SlowLink(_) | Unreachable(_))
+            && !matches!(note, Note::Paused(_) | Note::ServiceDown(_) | Note::ServiceSilent(_))
     };
     words::CAPTION.clone_into(&mut frame.caption);
     let state = &mut frame.state;

@@ -8,9 +8,11 @@ use std::sync::Arc;
 
 use kafka_lab_analysis::summary::Counts;
 use kafka_lab_analysis::words::FindingText;
+use kafka_lab_picture::cluster::Entity;
 use leptos::prelude::*;
 
 pub use self::clock::{Clock, CueCommand};
+use crate::consumer_chart::chart_popover;
 use crate::controls::choice_button;
 use crate::record_viewer::{Logs, SelectedRecord, record_popover};
 use crate::transport::{play_button, scrubber};
@@ -87,7 +89,8 @@ pub fn ClusterPlayer(
 
 #[component]
 fn SideView(title: String, snapshot: Memo<Snapshot>, logs: Logs, playing: RwSignal<bool>) -> impl IntoView {
-    let record = SelectedRecord::new(None);
+    let (record, consumers) = (SelectedRecord::new(None), RwSignal::new(None));
+    let present = Callback::new(move |()| (logs.run(()).0, snapshot.read().now));
     let frame = Signal::derive(move || {
         let mut frame = Arc::clone(&snapshot.read().frame);
         record.get().inspect(|it| Arc::make_mut(&mut frame).state.mark(&it.copies(&logs.run(()).0)));
@@ -96,7 +99,9 @@ fn SideView(title: String, snapshot: Memo<Snapshot>, logs: Logs, playing: RwSign
     let on_select = move |selection: Selection| {
         playing.set(false);
         record.set(selection.record(&frame.get_untracked().state));
+        consumers.set(Some(selection.entity).filter(|it| matches!(it, Entity::Member(_) | Entity::Group(_))));
     };
+    let selects: fn(Entity) -> bool = |it| matches!(it, Entity::Partition(_) | Entity::Member(_) | Entity::Group(_));
     let counts = Memo::new(move |_| snapshot.read().counts);
     let findings = Memo::new(move |_| snapshot.read().findings.clone());
     let finding =
@@ -104,8 +109,8 @@ fn SideView(title: String, snapshot: Memo<Snapshot>, logs: Logs, playing: RwSign
     view! {
         <div class="player-head"><p class="player-title">{title}</p><Counters counts/></div>
         <div class="player-picture">
-            <ClusterView frame playing on_select selects_records=true still_sizes=STILL_SIZES/>
-            {record_popover(record, logs)}
+            <ClusterView frame playing on_select selects still_sizes=STILL_SIZES/>
+            {record_popover(record, logs)} {chart_popover(consumers, present)}
         </div>
         <ul class="player-findings">{move || findings.get().into_iter().map(finding).collect_view()}</ul>
     }

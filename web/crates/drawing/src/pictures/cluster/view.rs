@@ -27,9 +27,9 @@ pub fn ClusterView(
     /// Without it, the picture has no buttons.
     #[prop(optional, into)]
     on_select: Option<Callback<Selection>>,
-    /// Only logs have buttons.
+    /// What has a button. By default, everything does.
     #[prop(optional)]
-    selects_records: bool,
+    selects: Option<fn(Entity) -> bool>,
     /// In a small box, whatever the caption isn't about is [`folded`].
     #[prop(optional)]
     folds: bool,
@@ -45,8 +45,7 @@ pub fn ClusterView(
     let turns = if clock.is_some() { Turns::from_context() } else { Turns::default() };
     let is_selectable: fn(Entity) -> bool = match on_select {
         None => |_| false,
-        Some(_) if selects_records => |entity| matches!(entity, Entity::Partition(_)),
-        Some(_) => |_| true,
+        Some(_) => selects.unwrap_or(|_| true),
     };
     let host = Host::animated();
     let has_slots = host.has_slots && !host.is_buttonless;
@@ -84,7 +83,7 @@ pub fn ClusterView(
     view! {
         <figure class="cluster">
             <div class="cluster-canvas" role="group" aria-label=LABEL node_ref=host.frame
-                tabindex=(on_select.is_none() || selects_records).then_some("0")>
+                tabindex=(on_select.is_none() || selects.is_some()).then_some("0")>
                 {host.view(&stills, Some(on_press))}
             </div>
             <div class="unseen cluster-description">{move || with_identifiers(&description.read())}</div>
