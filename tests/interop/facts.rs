@@ -141,7 +141,7 @@ fn told_to_clients(run: &Run, moment: Moment) -> Facts {
     }
     for event in &run.events()[..moment] {
         match &event.kind {
-            EventKind::Producer(producer, ProducerEvent::RecordAccumulated { record }) => {
+            EventKind::Producer(producer, ProducerEvent::RecordAccumulated { record, .. }) => {
                 let value = record.value.clone().unwrap_or_else(|| String::from("null"));
                 sends.entry(*producer).or_default().push((record.name, value, String::from("waits")));
             }

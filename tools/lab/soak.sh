@@ -5,6 +5,7 @@
 #        ./lab soak --evidence --seeds A..B
 #        ./lab soak --signals --seeds A..B
 #        ./lab soak --counts --seeds A..B
+#        ./lab soak --work --seeds A..B
 #        ./lab soak --timelines --seeds A..B
 #        ./lab soak --designs --seeds A..B
 #        ./lab soak --second-opinion --seeds A..B
@@ -23,6 +24,7 @@
 #   --evidence        adds harmless faults to each run instead, and replays it without the faults that its summary names
 #   --signals         compares the summary's signals with a second reading of the world instead
 #   --counts          crashes and rebalances a counting group instead, and compares its totals with its input
+#   --work            follows each record of runs whose work fails to its end instead, and removes each wait's cause
 #   --timelines       compares the timelines of consumers with handlers and faults with a second reading instead
 #   --designs         attacks a random design on the canvas instead, and tests its verdicts with random faults
 #   --second-opinion  plays a random design's exported settings at full size instead, and compares its verdicts
@@ -41,7 +43,7 @@ source tools/lib/build.sh
 
 asked_for_help "$@" && { usage; exit; }
 (($#)) || wrong "which seeds? --seeds 0..10000"
-if [[ " $* " =~ \ (--summary|--causes|--evidence|--signals|--counts)\  ]]; then
+if [[ " $* " =~ \ (--summary|--causes|--evidence|--signals|--counts|--work)\  ]]; then
   mode=${BASH_REMATCH[1]}
   [[ $# == 3 && $* =~ --seeds\ ([0-9]+\.\.[0-9]+) ]] || wrong "$mode only takes --seeds A..B"
   case $mode in
@@ -50,6 +52,7 @@ if [[ " $* " =~ \ (--summary|--causes|--evidence|--signals|--counts)\  ]]; then
     --evidence) name=a_fault_is_only_named && export EVIDENCE_SEEDS=${BASH_REMATCH[1]} ;;
     --signals) name=no_abnormal_signal && export SIGNAL_SEEDS=${BASH_REMATCH[1]} ;;
     --counts) name=a_transaction_counts && export COUNT_SEEDS=${BASH_REMATCH[1]} ;;
+    --work) name=every_record_has_one_end && export WORK_SEEDS=${BASH_REMATCH[1]} ;;
   esac
   need_rust
   exec cargo test --quiet --locked --test scenarios -- --nocapture "$name"

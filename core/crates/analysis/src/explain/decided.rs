@@ -122,7 +122,7 @@ fn decided_by_kafka(run: &Run, id: EventId) -> Option<Decided> {
         EventKind::Log(LogEvent::LogTruncated { point, .. }) if !was_out_of_range(run, event) => {
             said("truncation_point", point)
         }
-        EventKind::Producer(producer, ProducerEvent::RecordAccumulated { record }) => {
+        EventKind::Producer(producer, ProducerEvent::RecordAccumulated { record, .. }) => {
             by_key(&world, here, *producer, record)
         }
         EventKind::Network(NetworkEvent::MessageSent { message, .. }) => of_message(run, &world, message),

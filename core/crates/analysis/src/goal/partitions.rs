@@ -50,7 +50,7 @@ pub(super) fn directed(sight: &Sight) -> usize {
 /// The partition that librdkafka would have chosen by default for the key of a producer's last record.
 pub(super) fn by_librdkafka(sight: &Sight, of: ProducerIndex) -> Option<u32> {
     let (key, topic) = sight.happened().iter().rev().find_map(|event| match &event.kind {
-        EventKind::Producer(producer, ProducerEvent::RecordAccumulated { record }) if *producer == of => {
+        EventKind::Producer(producer, ProducerEvent::RecordAccumulated { record, .. }) if *producer == of => {
             Some((record.key.as_ref(), event.partition.unwrap_or(PartitionId::FIRST).topic))
         }
         _ => None,

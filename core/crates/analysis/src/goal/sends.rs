@@ -42,7 +42,7 @@ pub fn records(events: &[Arc<Event>], producer: ProducerIndex) -> impl Iterator<
                 results.extend(records.iter().map(|id| (*id, (Fate::Failed, event.tick))));
             }
             ProducerEvent::ProducerEnded { .. } => ended_at = Some(event.tick),
-            ProducerEvent::RecordAccumulated { record } => {
+            ProducerEvent::RecordAccumulated { record, .. } => {
                 let result = results.remove(&record.name).or(ended_at.map(|at| (Fate::Failed, at)));
                 return Some(SentRecord {
                     id: record.name,

@@ -24,16 +24,7 @@ pub(super) fn handler_event(who: Sentence, event: &HandlerEvent) -> Sentence {
             Phase::Aborting => "'s transaction can't commit, so it aborts.",
         }),
         HandlerEvent::Processed { offset, outcome, output, row, call, .. } => {
-            let sentence = processed(who, offset, outcome, output.map(|(_, topic)| topic), row);
-            match call {
-                Some(Call { service, effect: Some(CallEffect::Repeated), .. }) => {
-                    sentence.say(format!(" Service {service} does its work ")).noun(Noun::Danger, "again").say(".")
-                }
-                Some(Call { service, effect: Some(CallEffect::Deduplicated), .. }) => {
-                    sentence.say(format!(" Service {service} knows the idempotency key, and doesn't repeat its work."))
-                }
-                _ => sentence,
-            }
+            with_repeat(processed(who, offset, outcome, output.map(|(_, topic)| topic), row), call)
         }
         HandlerEvent::WorkStarted { offset, worker } => {
             on(who, "hands", offset).say(format!(" to worker {}.", worker + 1))
@@ -65,19 +56,7 @@ pub(super) fn handler_event(who: Sentence, event: &HandlerEvent) -> Sentence {
         HandlerEvent::RestoreFinished { entries } => {
             who.say(format!(" has restored {}, and goes on with this partition.", count(entries, "key")))
         }
-        HandlerEvent::CallFailed { offset, call } => {
-            let (result, rest) = match (call.error, call.effect) {
-                (Some(CallError::Down { .. }), _) => ("fails", ", because the service is down."),
-                (_, Some(CallEffect::First)) => ("times out", ", although the service has done the work."),
-                (_, Some(CallEffect::Repeated)) => ("times out", ", although the service has done the work again."),
-                (_, Some(CallEffect::Deduplicated)) => ("times out", "."),
-                (_, None) => ("fails", "."),
-            };
-            on(who, &format!("calls {} for", call.service), offset)
-                .say(", but the call ")
-                .noun(Noun::Danger, result)
-                .say(rest)
-        }
+        HandlerEvent::CallFailed { offset, call } => call_failed(who, offset, call),
         HandlerEvent::Deferred { offset, output: (_, topic), attempt, .. } => on(who, "moves", offset)
             .say(" to the retry topic ")
             .noun(Noun::Data, topic)
@@ -172,6 +151,29 @@ pub(super) fn database_event(who: Sentence, database: DatabaseName, event: &Data
         }
     };
     who.say(before).noun(Noun::Data, database).say(after)
+}
+
+fn with_repeat(sentence: Sentence, call: Option<Call>) -> Sentence {
+    match call {
+        Some(Call { service, effect: Some(CallEffect::Repeated), .. }) => {
+            sentence.say(format!(" Service {service} does its work ")).noun(Noun::Danger, "again").say(".")
+        }
+        Some(Call { service, effect: Some(CallEffect::Deduplicated), .. }) => {
+            sentence.say(format!(" Service {service} knows the idempotency key, and doesn't repeat its work."))
+        }
+        _ => sentence,
+    }
+}
+
+fn call_failed(who: Sentence, offset: Offset, call: Call) -> Sentence {
+    let (result, rest) = match (call.error, call.effect) {
+        (Some(CallError::Down { .. }), _) => ("fails", ", because the service is down."),
+        (_, Some(CallEffect::First)) => ("times out", ", although the service has done the work."),
+        (_, Some(CallEffect::Repeated)) => ("times out", ", although the service has done the work again."),
+        (_, Some(CallEffect::Deduplicated)) => ("times out", "."),
+        (_, None) => ("fails", "."),
+    };
+    on(who, &format!("calls {} for", call.service), offset).say(", but the call ").noun(Noun::Danger, result).say(rest)
 }
 
 pub(super) fn service_set(service: DatabaseName, outage: Option<OutageKind>, ms: Option<u32>) -> Sentence {

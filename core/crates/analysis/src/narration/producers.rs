@@ -21,7 +21,7 @@ pub(super) fn at_producers(kind: &EventKind) -> Option<Sentence> {
             .noun(Noun::Data, identity.id)
             .noun(Noun::Aside(Term::ProducerEpoch), format!(", epoch {}", identity.epoch))
             .say("."),
-        EventKind::Producer(producer, ProducerEvent::RecordAccumulated { record }) => subject(*producer)
+        EventKind::Producer(producer, ProducerEvent::RecordAccumulated { record, .. }) => subject(*producer)
             .say(" puts ")
             .noun(Noun::Data, key_and_value(record.key.as_deref(), record.value.as_deref()))
             .say(" into its open batch."),

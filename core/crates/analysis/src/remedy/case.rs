@@ -6,7 +6,7 @@ use kafka_lab_sim::application::HandlerSettings;
 
 use super::{Edit, Options, Remedy, Selector};
 use crate::ids::{ConsumerIndex, GroupId, GroupIndex, ProducerIndex, TopicName};
-use crate::summary::{Cause, Client, Finding, Summary};
+use crate::summary::{Cause, Client, Finding, Summary, WorkCause};
 use crate::world::{Consumer, World};
 
 #[derive(Clone, Copy)]
@@ -23,8 +23,9 @@ impl<'a> Case<'a> {
             let work_ms = i64::from(member.settings.work_ms.max(self.slow_ms(member).unwrap_or(0)));
             work_ms
                 + member.handler().map_or(0, |handler| {
-                    let HandlerSettings { retries, retry_backoff_ms, delay_ms, .. } = *handler.settings;
-                    i64::from(retries) * (work_ms + i64::from(retry_backoff_ms)) + i64::from(delay_ms)
+                    let HandlerSettings { retries, delay_ms, .. } = *handler.settings;
+                    i64::from(retries) * (work_ms + i64::from(handler.settings.backoff_ms(retries)))
+                        + i64::from(delay_ms)
                 })
         };
         self.members().map(of).max().unwrap_or(0)
@@ -98,6 +99,9 @@ impl<'a> Case<'a> {
             Cause::WasOffline { partition, .. } | Cause::WasBelowMinInSync { partition, .. } => Some(partition.topic),
             _ => None,
         });
+        if let Cause::Work(WorkCause::DeletedWhileSetAside { topic }) = self.finding.cause {
+            return self.on_topics([topic], options);
+        }
         let own = partitions.iter().map(|partition| partition.topic).filter(|_| failed_write.is_none());
         self.on_topics(own.chain(*failed_write).chain(unavailable), options)
     }

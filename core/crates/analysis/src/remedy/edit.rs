@@ -20,6 +20,8 @@ pub(super) enum Edit {
     SetTopic { topic: TopicName, options: Options, configured: Option<Tick> },
     /// New lines, after the first such command. They are text, because the parser hands out the ids of new names.
     Append { after: Selector, script: String },
+    /// New lines at the end of the script.
+    Continue { script: String },
     /// The last such command.
     Replace(Selector, Box<Command>),
     /// Every such command.
@@ -44,6 +46,7 @@ pub(super) enum Selector {
     Process(ConsumerIndex),
     CommitOffset(ConsumerIndex),
     Seek(ConsumerIndex, Offset),
+    Poll(ConsumerIndex),
     Work(ConsumerIndex),
     ShareGroup(GroupIndex),
     Crash(Endpoint),
@@ -66,6 +69,7 @@ impl Selector {
             Command::Consumer { id, .. } => Selector::Consumer(id),
             Command::CommitOffset { consumer, .. } => Selector::CommitOffset(consumer),
             Command::Seek { consumer, offset } => Selector::Seek(consumer, offset),
+            Command::Poll { consumer } => Selector::Poll(consumer),
             Command::Work { consumer, .. } => Selector::Work(consumer),
             Command::Crash { at, .. } => Selector::Crash(at),
             _ => return None,
@@ -96,6 +100,10 @@ impl Editor {
             Edit::Append { after, script } => {
                 let (index, commands) = (self.find(*after).first()? + 1, self.parse(script)?);
                 self.script.lines.splice(index..index, commands.into_iter().map(Line::unnumbered));
+            }
+            Edit::Continue { script } => {
+                let commands = self.parse(script)?;
+                self.script.lines.extend(commands.into_iter().map(Line::unnumbered));
             }
             Edit::Replace(selector, command) => {
                 let index = self.find(*selector).pop()?;

@@ -17,6 +17,7 @@ mod propose;
 mod settings;
 mod storage;
 mod trial;
+mod work;
 
 pub use outcome::Outcome;
 pub use propose::propose;

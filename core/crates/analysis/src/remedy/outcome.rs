@@ -1,11 +1,12 @@
 //! Compares a run with its remedied replay: is the harm gone, smaller, postponed or unchanged, and what got worse?
 
 use std::fmt;
-use std::mem::{Discriminant, discriminant};
 
 use super::Remedy;
 use crate::ids::Names;
-use crate::summary::{Anomaly, Cause, Client, Finding, FindingKind, GroupCause, Setting, StreamCause, Summary};
+use crate::summary::{
+    Anomaly, Cause, Client, Finding, FindingKind, GroupCause, ReadCounts, Setting, Signal, StreamCause, Summary,
+};
 use crate::words::{FindingText, count, duration};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -13,9 +14,16 @@ pub struct Outcome {
     /// The amount of the finding's harm, whatever its cause, without the remedy and with it.
     harm: [usize; 2],
     unit: Unit,
+    /// Other findings have a part in those amounts.
+    is_total: bool,
     is_note: bool,
     /// How many more of its client's records are pending or stuck at the end. They may yet come to the same harm.
     postponed: usize,
+    /// How many more records never arrive, or end in a dead-letter topic.
+    dropped: usize,
+    dead_lettered: usize,
+    /// The records that stay stuck, where the finding was only a sign of that.
+    still_stuck: usize,
     /// The replay still blames a value that the remedy was to change.
     is_unapplied: bool,
     /// A sentence for each.
@@ -28,6 +36,7 @@ pub struct Outcome {
 enum Unit {
     Records,
     Milliseconds,
+    Partitions,
     Findings,
 }
 
@@ -43,17 +52,7 @@ impl Outcome {
         names: &Names,
         is_cut: bool,
     ) -> Self {
-        // A warning about what led to the harm isn't new. The harm's own finding stood in for it.
-        let was_origin = |other: &Finding| {
-            let cause = match other.origins.last() {
-                Some(root) if matches!(root.cause, Cause::PartitionAdded { .. }) => root.cause,
-                _ => other.cause,
-            };
-            other.kind == FindingKind::Warning && finding.origins.iter().any(|origin| origin.cause == cause)
-        };
-        let grew = |other: &&Finding| {
-            !is_alike(other, finding) && !was_origin(other) && harm(other, after) > harm(other, before)
-        };
+        let grew = |other: &&Finding| !is_alike(other, finding) && is_worse(other, [before, after]);
         let mut side_effects =
             Vec::from_iter(after.problems().filter(grew).map(|other| FindingText::new(other, names).text));
         let unfinished = |summary: &Summary| {
@@ -78,14 +77,34 @@ impl Outcome {
         };
         let postponed = match (finding.kind, finding.cause) {
             (FindingKind::Failed | FindingKind::FailedButStored, _) => growth(pending),
-            (FindingKind::Warning, _) | (_, Cause::RetentionTime { .. } | Cause::RetentionSize { .. }) => growth(stuck),
+            (FindingKind::Warning | FindingKind::Skipped, _) => growth(stuck),
+            // They are no longer called stuck, but none of them has arrived.
+            (FindingKind::Stuck, _)
+                if unread(finding.client, after) >= unread(finding.client, before)
+                    && processed(finding.client, after) <= processed(finding.client, before) =>
+            {
+                finding.records.min(unread(finding.client, after)).saturating_sub(harm(finding, after))
+            }
             _ => 0,
         };
+        let (own, unit) = amount(finding);
+        let harm_before = if unit == Unit::Milliseconds { own } else { harm(finding, before) };
+        let more = |of: &dyn Fn(&Summary) -> usize| of(after).saturating_sub(of(before));
+        let is_symptom = finding.kind == FindingKind::Warning
+            && (finding.cause.is_missed_poll()
+                || matches!(finding.cause, Cause::Group(GroupCause::FallingBehind { .. })));
         Outcome {
-            harm: [before, after].map(|summary| harm(finding, summary)),
+            harm: [harm_before, harm(finding, after)],
+            is_total: harm_before != own,
+            dropped: more(&|summary| {
+                let others = summary.findings.iter().filter(|other| !is_alike(finding, other));
+                others.filter(|other| other.kind <= FindingKind::Failed).map(|other| other.records).sum()
+            }),
+            dead_lettered: more(&|summary| summary.account.dead_letters.iter().map(|(_, records)| records).sum()),
+            still_stuck: if is_symptom { stuck(finding.client, after) } else { 0 },
             postponed,
             is_unapplied: remaining.any(|other| other.settings().iter().any(is_left)),
-            unit: amount(finding).1,
+            unit,
             is_note: finding.kind == FindingKind::Note,
             side_effects,
             is_cut,
@@ -105,7 +124,9 @@ impl Outcome {
 
     #[must_use]
     pub fn helps(&self) -> bool {
-        self.harm[1] < self.harm[0] && !self.is_cut && !self.is_postponed()
+        let gone = self.harm[0].saturating_sub(self.harm[1]);
+        let is_only_moved = self.unit == Unit::Records && self.dropped >= gone || self.still_stuck > 0;
+        gone > 0 && !is_only_moved && !self.is_cut && !self.is_postponed()
     }
 
     /// Whether all of the harm that went may still come after the end of the run, as with a longer timeout.
@@ -120,6 +141,7 @@ impl fmt::Display for Outcome {
         let [before, after] = self.harm.map(|amount| match self.unit {
             Unit::Records => count(amount, "record"),
             Unit::Milliseconds => duration(amount as i64),
+            Unit::Partitions => count(amount, "partition"),
             Unit::Findings => count(amount, "case"),
         });
         match self.harm {
@@ -141,10 +163,26 @@ impl fmt::Display for Outcome {
             }
             [_, 0] if self.is_note => f.write_str("That no longer happens."),
             _ if self.is_note => f.write_str("That still happens."),
+            [_, 0] if self.still_stuck > 0 => {
+                write!(
+                    f,
+                    "That no longer happens, but the run still ends with {} stuck.",
+                    count(self.still_stuck, "record")
+                )
+            }
+            [_, 0] if self.dropped > 0 => {
+                write!(f, "That no longer happens, but {} will never arrive.", count(self.dropped, "more record"))
+            }
+            [_, 0] if self.dead_lettered > 0 => {
+                write!(f, "That no longer happens, but the dead letters get {}.", count(self.dead_lettered, "record"))
+            }
             [_, 0] if self.unit == Unit::Milliseconds => f.write_str("The long pause is gone."),
             [_, 0] => f.write_str("The harm is gone."),
             _ if before == after => f.write_str("The harm stays."),
-            _ => write!(f, "The harm {} from {before} to {after}.", if self.helps() { "shrinks" } else { "grows" }),
+            [earlier, later] => {
+                let subject = if self.is_total { "Over all findings of this kind, the harm" } else { "The harm" };
+                write!(f, "{subject} {} from {before} to {after}.", if later < earlier { "shrinks" } else { "grows" })
+            }
         }
     }
 }
@@ -158,6 +196,7 @@ fn amount(finding: &Finding) -> (usize, Unit) {
         | Cause::Stream(StreamCause::ClosedEarly { records } | StreamCause::CountedAborted { records }) => {
             (records, Unit::Records)
         }
+        Cause::Group(GroupCause::FallingBehind { .. }) => (finding.partitions.len(), Unit::Partitions),
         _ if finding.records > 0 => (finding.records, Unit::Records),
         _ => (finding.partitions.len().max(1), Unit::Findings),
     }
@@ -172,13 +211,57 @@ fn stuck(client: Option<Client>, summary: &Summary) -> usize {
     summary.findings.iter().filter(|it| it.kind == FindingKind::Stuck && it.client == client).map(|it| it.records).sum()
 }
 
+fn reads(client: Option<Client>, summary: &Summary) -> impl Iterator<Item = &ReadCounts> {
+    summary.account.groups.iter().filter(move |(id, _)| client == Some(Client::Group(*id))).map(|(_, counts)| counts)
+}
+
+fn unread(client: Option<Client>, summary: &Summary) -> usize {
+    reads(client, summary).map(|counts| counts.waiting + counts.in_progress).sum()
+}
+
+fn processed(client: Option<Client>, summary: &Summary) -> usize {
+    reads(client, summary).map(|counts| counts.processed).sum()
+}
+
+/// Records add up. Pauses overlap, so only the longest counts.
 fn harm(like: &Finding, summary: &Summary) -> usize {
-    summary
-        .findings
-        .iter()
-        .filter(|other| is_alike(like, other))
-        .map(|other| amount(other).0)
-        .fold(0, usize::saturating_add)
+    let amounts = summary.findings.iter().filter(|other| is_alike(like, other)).map(|other| amount(other).0);
+    match amount(like).1 {
+        Unit::Milliseconds => amounts.max().unwrap_or(0),
+        Unit::Records | Unit::Partitions | Unit::Findings => amounts.fold(0, usize::saturating_add),
+    }
+}
+
+/// Whether a finding of the replay measures more than the same measure did before. That it wasn't listed before isn't
+/// enough, because a summary leaves out what a more serious finding stands in for.
+fn is_worse(finding: &Finding, [before, after]: [&Summary; 2]) -> bool {
+    let harm_before = harm(finding, before);
+    if harm(finding, after) <= harm_before {
+        return false;
+    } else if harm_before > 0 || finding.kind != FindingKind::Warning {
+        return true;
+    }
+    let count = |signal, summary: &Summary| -> usize {
+        let all = summary.signals.iter().chain(&summary.internal_signals);
+        all.filter(|(of, _)| *of == signal).map(|(_, count)| count).sum()
+    };
+    let signal = match finding.cause {
+        // The same wait was reported as stuck while it lasted.
+        Cause::ReadsPaused { .. } | Cause::WritesPaused { .. } => return stuck(finding.client, before) == 0,
+        Cause::Signal(Anomaly::UnderReplicated { .. }) => Signal::UnderReplicatedPartitions,
+        Cause::Signal(Anomaly::Offline { .. }) => Signal::OfflinePartitions,
+        Cause::Group(GroupCause::FallingBehind { .. }) => Signal::GroupsWithGrowingLag,
+        _ => {
+            let cause = match finding.origins.last() {
+                Some(root) if matches!(root.cause, Cause::PartitionAdded { .. }) => root.cause,
+                _ => finding.cause,
+            };
+            let tells =
+                |earlier: &Finding| earlier.cause == cause || earlier.origins.iter().any(|it| it.cause == cause);
+            return !before.findings.iter().any(tells);
+        }
+    };
+    count(signal, after) > count(signal, before)
 }
 
 /// Whether two findings are the same harm to the same client. A remedy that only changes the cause hasn't helped.
@@ -192,25 +275,10 @@ fn is_alike(one: &Finding, other: &Finding) -> bool {
         (kind, NotCopartitioned { .. } | JoinSplit { .. } | PartitionedDifferently { .. }) => (kind, Ok("join")),
         (kind, DroppedAsLate { .. } | Stream(StreamCause::ClosedEarly { .. })) => (kind, Ok("late")),
         (kind, cause) if cause.is_missed_poll() => (kind, Ok("missed poll")),
-        (kind, cause) => (kind, Err(variant(cause))),
+        (kind, cause) => (kind, Err(cause.variant())),
     };
-    one.client == other.client && class(one) == class(other)
-}
-
-/// A cause without its values.
-#[derive(PartialEq)]
-enum Variant {
-    Group(Discriminant<GroupCause>),
-    Stream(Discriminant<StreamCause>),
-    Signal(Discriminant<Anomaly>),
-    Other(Discriminant<Cause>),
-}
-
-fn variant(cause: Cause) -> Variant {
-    match cause {
-        Cause::Group(cause) => Variant::Group(discriminant(&cause)),
-        Cause::Stream(cause) => Variant::Stream(discriminant(&cause)),
-        Cause::Signal(anomaly) => Variant::Signal(discriminant(&anomaly)),
-        _ => Variant::Other(discriminant(&cause)),
-    }
+    // Lag that has moved to another group with its partition is still there.
+    let is_moved =
+        matches!(one.cause, Group(GroupCause::FallingBehind { .. })) && !one.partitions.is_disjoint(&other.partitions);
+    (one.client == other.client || is_moved) && class(one) == class(other)
 }

@@ -1,9 +1,11 @@
 //! The remedies for each cause, with values that follow from the run.
 
+use kafka_lab_sim::application::Failure;
+
 use super::case::Case;
 use super::{Edit, Remedy, Selector, needed};
 use crate::command::{Command, GroupProtocol};
-use crate::ids::{ProducerIndex, TopicName};
+use crate::ids::{BrokerId, ProducerIndex, TopicName};
 use crate::summary::{Cause, Finding, GroupCause, StreamCause, Summary};
 use crate::world::World;
 
@@ -34,6 +36,9 @@ impl Case<'_> {
                 Remedy::new("Commit the consumer's position, which is the next offset to read", edits.collect())
             }
             PollIntervalExceeded { .. } => self.for_setting(cause, &cause.blamed_settings()[1])?,
+            RetriesOutlastPoll { interval_ms, .. } => {
+                self.on_handlers(Some(self.keep_polling(interval_ms.into())).filter(|options| !options.is_empty())?)
+            }
             AwaitedSession { consumer, reads_other_topic: true, .. } => {
                 let (topic, group) = (self.world.consumers.get(&consumer)?.topic(), self.group()?);
                 let moved = Vec::from_iter(self.members().filter(|it| it.topic() == topic).map(|it| it.id));
@@ -60,6 +65,16 @@ impl Case<'_> {
                 self.on("service", Selector::Save, &[id], options!["mode" = "outbox"]).and(relay)
             }
             CompressionGrows { linger_ms: None, .. } => self.on_producers(options!["compression.type" = "none"]),
+            TopicNotCreated(topic) => {
+                let script = self.name(format!("topic {topic}"));
+                Remedy::new(
+                    self.name(format!("Create topic {topic}")),
+                    vec![Edit::Append { after: Selector::Cluster, script }],
+                )
+                .costing("If the name is misspelled, correct the producer instead.")
+            }
+            ReplicaOnRemovedBroker { broker, .. } => self.drain(broker)?,
+            Work(cause) => self.for_work(cause)?,
             Group(cause) => self.for_group(cause)?,
             _ => return self.for_handler(cause).or_else(|| self.for_storage(cause)),
         })
@@ -116,7 +131,8 @@ impl Case<'_> {
                 Remedy::new("Give each handler's producer a transactional.id", edits)
                     .costing("Readers of the output need isolation.level=read_committed.")
             }
-            BadRecordCrash { .. } | BadRecordRetried { .. } => self.on_handlers(needed([
+            WorkRetried { failure: Failure::Call(service, error), .. } => self.outwait(service, error)?,
+            WorkCrashed { failure: Failure::BadRecord, .. } | WorkRetried { .. } => self.on_handlers(needed([
                 (handler.retries > 2, options!["retries" = 2]),
                 (handler.producer.is_some(), options!["on.error", "dead.letter.topic" = "dead-letters"]),
                 (handler.producer.is_none(), options!["on.error" = "skip"]),
@@ -150,6 +166,21 @@ impl Case<'_> {
             }
             _ => return None,
         })
+    }
+
+    /// Moves the replicas of a broker that was removed to brokers that are left, at the time of its removal.
+    fn drain(self, broker: BrokerId) -> Option<Remedy> {
+        let removed = self.finding.origins.last()?.tick;
+        let mut script = String::new();
+        for &partition in &self.finding.partitions {
+            let replicas = &crate::queries::metadata(self.world.partition(partition))?.partition.replicas;
+            let spare = self.world.brokers.keys().filter(|id| !replicas.contains(id));
+            let target = replicas.iter().filter(|id| **id != broker).chain(spare).take(replicas.len());
+            let target: Vec<_> = target.map(ToString::to_string).collect();
+            script += &self.name(format!("reassign {} partition={partition}\n", target.join(",")));
+        }
+        let text = self.name(format!("Reassign broker {broker}'s replicas to the other brokers"));
+        Some(Remedy::new(text, vec![Edit::Schedule { at: removed, script }]))
     }
 
     fn use_send_time(self, mut producers: Vec<ProducerIndex>) -> Remedy {

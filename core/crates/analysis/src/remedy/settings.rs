@@ -3,7 +3,7 @@
 use super::case::Case;
 use super::{Edit, Options, Remedy, Selector, needed};
 use crate::command::{Acks, ProducerSettings};
-use crate::summary::{BlamedSetting, Cause, FindingKind, GroupCause, SettingName, StreamCause};
+use crate::summary::{BlamedSetting, Cause, FindingKind, GroupCause, SettingName, StreamCause, WorkCause};
 
 /// A limit that was too low is multiplied by this, unless the run shows what it takes.
 const FACTOR: i64 = 10;
@@ -21,6 +21,8 @@ impl Case<'_> {
                 .on_producers(options!["enable.idempotence" = false, "retries" = i32::MAX])
                 .costing("A retry can then duplicate or reorder records."),
             (Acks | EnableIdempotence, _) => self.enable_idempotence()?,
+            // The cause has a remedy that sets both.
+            (Retries | RetryBackoffMs, Work(WorkCause::RetriesTooShort { .. })) => return None,
             (Retries, RetriesOutlastPoll { .. }) => self.on_handlers(setting.to(0)),
             (Retries, _) if number == 0 && self.producer_settings()?.acks == self::Acks::All => {
                 self.enable_idempotence()?
@@ -55,6 +57,16 @@ impl Case<'_> {
                 .on_handlers(setting.to("final"))
                 .costing("A window then sends nothing until its grace period is over."),
             (Emit, _) => self.on_handlers(setting.to("updates")).costing("Readers then get a result for every record."),
+            (CommitOffset, _) => self
+                .on_handlers(setting.to("lowest-unfinished"))
+                .costing("After a crash, records that were finished may be handled again."),
+            (IdempotencyKey, _) => self.on_handlers(setting.to(true)).costing("The service has to remember the keys."),
+            (Order, _) => self.on_handlers(setting.to("key")).costing("A busy key then has only one worker."),
+            (Write, SharedDatabase { other, .. }) => {
+                let others = self.world.consumers.values().filter(|it| it.group() == other).map(|it| it.id);
+                let writers: Vec<_> = others.chain(self.member_ids()).collect();
+                self.on("handler", Selector::Process, &writers, setting.to("upsert"))
+            }
             (Write, _) => self.on_handlers(setting.to("upsert")),
             (OnError, _) if self.handler()?.producer.is_some() => {
                 self.on_handlers(options!["on.error", "dead.letter.topic" = "dead-letters"])
@@ -68,9 +80,7 @@ impl Case<'_> {
             (MaxPollRecords, PollIntervalExceeded { interval_ms, .. }) => {
                 self.on_consumers(setting.to((i64::from(interval_ms) / 2 / self.record_ms().max(1)).max(1)))
             }
-            (MaxPollIntervalMs, SlowRebalance { .. }) | (MaxPollRecords, _) => {
-                self.on_consumers(options!["max.poll.records" = 1])
-            }
+            (MaxPollRecords, _) => self.on_consumers(options!["max.poll.records" = 1]),
             (MaxPollIntervalMs, _) => self.on_consumers(setting.raised(2 * self.record_ms())),
             (SessionTimeoutMs, MemberExpelled { .. }) => {
                 self.on_consumers(setting.to((number * FACTOR).min(1_800_000)))
@@ -86,7 +96,10 @@ impl Case<'_> {
             (AutoOffsetReset, _) => {
                 self.on_consumers(setting.to(if value == "earliest" { "latest" } else { "earliest" }))
             }
-            (EnableAutoCommit, CommittedOutsideTransaction { .. }) => {
+            (EnableAutoCommit, Work(WorkCause::AutoCommitsForWorkers { .. })) => self
+                .on_consumers(options!["enable.auto.commit" = false, "auto.commit.interval.ms"])
+                .and(self.on_handlers(options!["commit" = "after"])),
+            (EnableAutoCommit, CommittedOutsideTransaction { .. } | Work(WorkCause::CommittedOnClose { .. })) => {
                 self.on_consumers(options!["enable.auto.commit" = false, "auto.commit.interval.ms"])
             }
             (EnableAutoCommit, _) => {
@@ -129,7 +142,7 @@ impl Case<'_> {
                 self.on_own_topics(setting.to(whole_days_ms(number.max(elapsed_ms))))
             }
             (RetentionBytes, RetentionSize { .. }) => self.on_own_topics(setting.raised(1 << 30)),
-            (CleanupPolicy, MissingKey | ChangeCompacted) => self
+            (CleanupPolicy, MissingKey | ChangeCompacted | CompactedAway) => self
                 .on_own_topics(setting.to("delete"))
                 .costing("This ends compaction, so the latest value of a key can expire."),
             (CleanupPolicy, TableRowsExpired { .. }) => self.on_own_topics(setting.to("compact")),
@@ -175,7 +188,7 @@ impl Case<'_> {
         let group = self.group()?;
         let mut remedy = self.on("share group", Selector::ShareGroup, &[group], setting.to(value));
         let script = self.name(format!("share-group {group} {}={value}", setting.name.as_str()));
-        remedy.edits.push(Edit::Append { after: Selector::Cluster, script });
+        remedy.edits.push(Edit::Append { after: Selector::Consumer(*self.member_ids().first()?), script });
         Some(remedy)
     }
 

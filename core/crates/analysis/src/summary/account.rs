@@ -98,6 +98,35 @@ impl ReadCounts {
     }
 }
 
+/// Each record that a group has moved to a retry or dead-letter topic is in one of these counts.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct SetAsideCounts {
+    /// By whoever read it there.
+    pub processed: usize,
+    /// It is on its way to that topic, or to a reader of the retry topic.
+    pub waiting: usize,
+    /// It is in a retry topic, and no group is going to read it.
+    pub unread: usize,
+    pub dead_lettered: usize,
+    /// The reader of that topic dropped it.
+    pub skipped: usize,
+    pub deleted: usize,
+}
+
+impl SetAsideCounts {
+    #[must_use]
+    pub fn total(&self) -> usize {
+        self.processed + self.waiting + self.unread + self.dead_lettered + self.skipped + self.deleted
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ServiceCounts {
+    /// Those whose work it has done.
+    pub records: usize,
+    pub duplicates: usize,
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RowCounts {
     /// Including the duplicates.
@@ -169,6 +198,9 @@ pub struct Account {
     pub groups: Vec<(GroupId, ReadCounts)>,
     pub operators: Vec<(GroupId, OperatorCounts)>,
     pub databases: Vec<(DatabaseName, RowCounts)>,
+    /// What became of those of a group's `processed` records that it only moved to another topic.
+    pub set_aside: Vec<(GroupId, SetAsideCounts)>,
+    pub services: Vec<(DatabaseName, ServiceCounts)>,
     pub shares: Vec<(GroupName, ShareCounts)>,
     pub tiers: Vec<(TopicName, TierCounts)>,
     /// How many different records each dead-letter topic has stored.

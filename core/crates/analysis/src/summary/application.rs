@@ -1,7 +1,6 @@
 //! A simulated consumer's application: the records that it is working on, and what has interrupted it.
 
 use std::collections::VecDeque;
-use std::ops::Range;
 use std::sync::Arc;
 
 use kafka_lab_sim::application::HandlerSettings;
@@ -10,8 +9,8 @@ use rpds::ListSync;
 use super::finding::{Reason, Stamp};
 use super::log::EntryId;
 use super::overdue::GRACE_MS;
-use super::{Cause, GroupCause, partition_of};
-use crate::command::{ConsumerSettings, GroupProtocol};
+use super::{Cause, GroupCause, WorkCause, partition_of};
+use crate::command::{ConsumerSettings, GroupProtocol, Polls};
 use crate::event::{ConsumerEvent, Event, EventKind, NetworkEvent, ProcessEvent};
 use crate::groups::member::{ExitReason, FatalGroupError, MemberTurn};
 use crate::ids::{ConsumerIndex, GroupId, MessageKind, Offset, PartitionId, Tick, TopicName};
@@ -35,6 +34,9 @@ pub(super) struct Task {
     pub partition: PartitionId,
     pub entry: EntryId,
     pub is_replay: bool,
+    pub polled: Tick,
+    /// A worker has taken it.
+    pub is_started: bool,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -64,20 +66,14 @@ pub(super) struct Application {
     /// When its metadata last showed that its topics had changed.
     pub found_partitions: Option<Stamp>,
     pub tasks: VecDeque<Task>,
-    /// The fetched records that match `slow.on`, with their work time.
-    pub slow_records: Vec<(PartitionId, Offset, u32)>,
     /// With the event that configured it.
     pub handler: Option<(Arc<HandlerSettings>, Stamp)>,
     pub topic: TopicName,
     pub poll: PollWork,
     /// When it last finished a record.
     pub last_done: Option<Stamp>,
-    /// That record's poll, if it had taken long by then.
-    pub slow_poll: Option<Stamp>,
-    /// Since when its handler has been retrying a record.
-    pub bad_record: Option<Reason>,
-    /// The time that it took for each record that it had to retry, with the first retry. Newest first.
-    pub retries: ListSync<(Range<Tick>, Stamp)>,
+    /// When it last finished one that took unusually long.
+    pub last_slow_done: Option<Tick>,
     frozen_at: Option<Tick>,
     /// When one of its processes last went silent without leaving its group.
     silent_since: Option<Stamp>,
@@ -105,15 +101,12 @@ impl Application {
             stopped: now,
             assigned: now,
             tasks: VecDeque::new(),
-            slow_records: Vec::new(),
             handler: previous.and_then(|previous| previous.handler.clone()),
             topic: previous.map_or(TopicName::FIRST, |previous| previous.topic),
             poll: PollWork::default(),
             last_done: None,
-            slow_poll: None,
+            last_slow_done: None,
             found_partitions: None,
-            bad_record: None,
-            retries: ListSync::default(),
             frozen_at: None,
             silent_since: previous
                 .and_then(|it| it.silent_since)
@@ -131,9 +124,14 @@ impl Application {
         self.settings.member.map_or(GroupId::Alone(self.id), |member| GroupId::Named(member.group))
     }
 
-    pub(super) fn enqueue(&mut self, partition: PartitionId, entry: EntryId, is_replay: bool, now: Stamp) {
-        let slow = self.slow_records.iter().find(|(of, offset, _)| (*of, *offset) == (partition, entry.0));
-        let work_ms = slow.map_or(self.settings.work_ms, |(.., ms)| *ms);
+    pub(super) fn enqueue(
+        &mut self,
+        partition: PartitionId,
+        entry: EntryId,
+        is_replay: bool,
+        work_ms: u32,
+        now: Stamp,
+    ) {
         let done_at = self.tasks.back().and_then(|task| task.done_at).unwrap_or(now.tick).plus_ms(work_ms.into());
         let done_at = self.handler.is_none().then_some(done_at);
         if self.tasks.is_empty() {
@@ -142,18 +140,31 @@ impl Application {
         self.poll.records += 1;
         self.poll.total_ms += u64::from(work_ms);
         self.poll.longest_ms = self.poll.longest_ms.max(work_ms);
-        self.tasks.push_back(Task { done_at, partition, entry, is_replay });
+        self.tasks.push_back(Task { done_at, partition, entry, is_replay, polled: now.tick, is_started: false });
         self.last_poll = now;
     }
 
-    pub(super) fn finish_task(&mut self, at: Stamp) -> Option<Task> {
-        let task = self.tasks.pop_front()?;
-        if let Some(retry) = self.bad_record.take() {
-            let began = self.last_poll.max(self.last_done.unwrap_or(self.last_poll));
-            self.retries.push_front_mut((began.tick..at.tick, retry.at));
+    pub(super) fn has_workers(&self) -> bool {
+        self.handler.as_ref().is_some_and(|(settings, _)| settings.pool.is_some())
+    }
+
+    pub(super) fn task_index(&self, partition: PartitionId, offset: Offset) -> Option<usize> {
+        self.tasks.iter().position(|task| (task.partition, task.entry.0) == (partition, offset))
+    }
+
+    /// When it began on a task, if that is long ago for a consumer with its `work.ms`.
+    pub(super) fn slow_since(&self, task: &Task, now: Tick) -> Option<Tick> {
+        let began = self.last_done.map_or(task.polled, |done| done.tick.max(task.polled));
+        (now.0 - began.0 > (GRACE_MS / 3).max(2 * i64::from(self.settings.work_ms))).then_some(began)
+    }
+
+    pub(super) fn finish_task(&mut self, index: usize, at: Stamp) -> Option<Task> {
+        let task = self.tasks.remove(index)?;
+        let done = Stamp { tick: task.done_at.unwrap_or(at.tick), ..at };
+        if self.slow_since(&task, done.tick).is_some() {
+            self.last_slow_done = Some(done.tick);
         }
-        self.last_done = Some(at);
-        self.slow_poll = Some(self.last_poll).filter(|poll| poll.tick.plus_ms(GRACE_MS) <= at.tick);
+        self.last_done = Some(done);
         Some(task)
     }
 
@@ -258,11 +269,11 @@ impl Application {
     pub(super) fn stop(&mut self, at: Stamp) -> VecDeque<Task> {
         let cause = Cause::StoppedBeforeCommit { consumer: self.id, auto_commit_ms: self.settings.auto_commit_ms };
         let is_thrown = |it: &Reason| {
-            use Cause::{BadRecordCrash, NoChangelog, OutputFailed, StoreFull};
-            matches!(it.cause, BadRecordCrash { .. } | OutputFailed { .. } | StoreFull { .. } | NoChangelog { .. })
+            use Cause::{NoChangelog, OutputFailed, StoreFull, WorkCrashed};
+            matches!(it.cause, WorkCrashed { .. } | OutputFailed { .. } | StoreFull { .. } | NoChangelog { .. })
         };
         self.interrupt(None, self.fatal_error.filter(is_thrown).map_or(cause, |it| it.cause).at(at));
-        (self.started, self.stopped, self.dropped_row, self.bad_record) = (at, at, None, None);
+        (self.started, self.stopped, self.dropped_row) = (at, at, None);
         std::mem::take(&mut self.tasks)
     }
 
@@ -287,6 +298,9 @@ impl Application {
         let (ConsumerSettings { max_poll_records, work_ms, .. }, consumer) = (self.settings, self.id);
         let total_ms = self.poll.total_ms.max(self.poll.records * u64::from(work_ms));
         match self.handler.as_ref().map(|(settings, _)| &**settings) {
+            _ if self.settings.polls == Polls::ByHand && self.poll.total_ms < interval_ms.into() => {
+                Cause::Work(WorkCause::StoppedPolling { consumer, interval_ms })
+            }
             _ if self.tasks.is_empty() || self.poll.longest_ms.max(work_ms) >= interval_ms => {
                 Cause::PollIntervalTooShort { interval_ms }
             }
@@ -375,9 +389,11 @@ impl Application {
         (last.last_commit.is_none() && self.handler.is_none()).then(|| cause.at(last.reason.at))
     }
 
-    /// The mean time that the records of its last poll take.
+    /// The mean time that the records of its last poll take, divided among its workers.
     pub(super) fn work_ms(&self) -> u32 {
-        self.poll.total_ms.checked_div(self.poll.records).and_then(|ms| ms.try_into().ok()).unwrap_or(0)
+        let workers = self.handler.as_ref().and_then(|(settings, _)| settings.pool).map_or(1, |pool| pool.workers);
+        let mean_ms = self.poll.total_ms.checked_div(self.poll.records * u64::from(workers));
+        mean_ms.and_then(|ms| ms.try_into().ok()).unwrap_or(0)
     }
 
     /// Why it no longer reads a partition that it was the last to own.

@@ -1,9 +1,11 @@
 //! The settings behind each cause. A setting is named only if another value would have changed the outcome.
 
-use std::mem::discriminant;
+use std::mem::{Discriminant, discriminant};
+
+use kafka_lab_sim::application::Failure;
 
 use super::setting::{BlamedSetting, Setting, SettingName};
-use super::{Cause, Finding, GroupCause, StreamCause};
+use super::{Anomaly, Cause, Finding, GroupCause, StreamCause, WorkCause};
 use crate::cleanup::Hold;
 use crate::command::{Acks, GroupProtocol, OffsetReset};
 use crate::groups::member::FatalGroupError;
@@ -16,6 +18,15 @@ macro_rules! settings {
     ($($name:ident = $value:expr),*) => {
         vec![$(BlamedSetting { name: SettingName::$name, value: $value.to_string() }),*]
     };
+}
+
+#[derive(PartialEq)]
+pub(crate) enum Variant {
+    Group(Discriminant<GroupCause>),
+    Stream(Discriminant<StreamCause>),
+    Work(Discriminant<WorkCause>),
+    Signal(Discriminant<Anomaly>),
+    Other(Discriminant<Cause>),
 }
 
 impl Cause {
@@ -109,14 +120,15 @@ impl Cause {
                 Some(ms) => settings![AutoCommitIntervalMs = ms],
                 None => settings![EnableAutoCommit = false],
             },
-            SlowRebalance { interval_ms } => settings![MaxPollIntervalMs = interval_ms],
             MemberExpelled { session_ms: Some(ms), .. } | OwnerGone { session_ms: Some(ms), .. } => {
                 settings![SessionTimeoutMs = ms]
             }
             OffsetsExpired { retention_minutes, reset } => {
                 settings![OffsetsRetentionMinutes = retention_minutes, AutoOffsetReset = reset]
             }
-            NoCommittedOffset { reset } | OffsetOutOfRange { reset } | Group(GroupCause::StartedPast { reset, .. }) => {
+            NoCommittedOffset { reset }
+            | OffsetOutOfRange { reset }
+            | Group(GroupCause::StartedPast { reset, .. } | GroupCause::StartedAtEnd { reset, .. }) => {
                 settings![AutoOffsetReset = reset]
             }
             NoPosition(_) => settings![AutoOffsetReset = OffsetReset::None],
@@ -183,7 +195,18 @@ impl Cause {
             RetentionExceedsDisk { retention_bytes, .. } => settings![RetentionBytes = retention_bytes],
             AwaitedSession { session_ms: Some(ms), .. } => settings![SessionTimeoutMs = ms],
             AwaitedPoll { max_poll_records: records @ 2.., .. } => settings![MaxPollRecords = records],
-            AwaitedRetries { backoff_ms, .. } => settings![RetryBackoffMs = backoff_ms],
+            // A service takes as long to recover however often it is called.
+            AwaitedRetries { backoff_ms, failure: Failure::BadRecord, .. } => settings![RetryBackoffMs = backoff_ms],
+            Work(WorkCause::RetriesTooShort { retries: 0, .. }) => settings![Retries = 0],
+            Work(WorkCause::RetriesTooShort { retries, backoff_ms, .. }) => {
+                settings![RetryBackoffMs = backoff_ms, Retries = retries]
+            }
+            Work(WorkCause::CalledAgain { .. }) => settings![IdempotencyKey = false],
+            Work(WorkCause::CommittedOnClose { .. } | WorkCause::AutoCommitsForWorkers { .. }) => {
+                settings![EnableAutoCommit = true]
+            }
+            Work(WorkCause::CommitsHighest { .. }) => settings![CommitOffset = "highest-finished"],
+            Work(WorkCause::WorkerOvertook { .. }) => settings![Order = "none"],
             WasOffline { replicas: 1, .. }
             | Signal(super::Anomaly::Offline { no_failover: Some(super::NoFailover::SingleReplica), .. }) => {
                 settings![ReplicationFactor = 1]
@@ -192,15 +215,26 @@ impl Cause {
             DroppedAsLate { grace_ms, .. } => settings![GraceMs = grace_ms],
             WindowStillOpen { .. } => settings![Emit = "final"],
             Stream(StreamCause::ResultPerRecord { .. }) => settings![Emit = "updates"],
-            InsertedAgain { .. } => settings![Write = "insert"],
+            InsertedAgain { .. } | SharedDatabase { .. } => settings![Write = "insert"],
             DualWrite => settings![Mode = "dual-write"],
-            BadRecordSkipped { .. } => settings![OnError = "skip"],
+            WorkSkipped { .. } => settings![OnError = "skip"],
             CommittedOutsideTransaction { auto_commit: true, .. } => settings![EnableAutoCommit = true],
-            ChangeCompacted => settings![CleanupPolicy = "compact"],
+            ChangeCompacted | CompactedAway => settings![CleanupPolicy = "compact"],
             AbortedRecordInserted { .. } | AbortedRecordKept { .. } | Stream(StreamCause::CountedAborted { .. }) => {
                 settings![IsolationLevel = "read_uncommitted"]
             }
             _ => Vec::new(),
+        }
+    }
+
+    /// The cause without its values.
+    pub(crate) fn variant(self) -> Variant {
+        match self {
+            Cause::Group(cause) => Variant::Group(discriminant(&cause)),
+            Cause::Stream(cause) => Variant::Stream(discriminant(&cause)),
+            Cause::Work(cause) => Variant::Work(discriminant(&cause)),
+            Cause::Signal(anomaly) => Variant::Signal(discriminant(&anomaly)),
+            _ => Variant::Other(discriminant(&self)),
         }
     }
 
@@ -209,6 +243,11 @@ impl Cause {
         use Cause::{CommittedShort, OutOfSequence, OutlivesRetention, StaleValue};
         match (self, other) {
             (OutOfSequence { .. }, OutOfSequence { .. }) | (CommittedShort { .. }, CommittedShort { .. }) => true,
+            // One record may crash each member in turn.
+            (
+                Cause::WorkCrashed { failure, is_committed, .. },
+                Cause::WorkCrashed { failure: other, is_committed: also, .. },
+            ) => (failure, is_committed) == (other, also),
             (
                 Cause::WindowStillOpen { .. }
                 | Cause::LookupBeforeRow { .. }
@@ -277,7 +316,15 @@ impl Finding {
         let is_timeout = matches!(self.cause, DeliveryTimeout { .. } | RetriesExhausted { .. } | BufferFull { .. });
         let waits_in_vain = is_timeout && self.origins.iter().any(|origin| origin.is_ongoing);
         match self.cause {
-            _ if causes.iter().any(|cause| matches!(cause, DiskFull { .. })) => causes.truncate(1),
+            _ if causes.iter().any(|cause| matches!(cause, DiskFull { .. } | ReplicaOnRemovedBroker { .. })) => {
+                causes.truncate(1)
+            }
+            // A longer interval is the right fix for work that ends, and only hides work that doesn't.
+            PollIntervalTooShort { .. }
+                if !matches!(causes[..], [Work(WorkCause::SlowRecord { is_ongoing: true, .. })]) =>
+            {
+                causes.insert(0, self.cause)
+            }
             _ if waits_in_vain && causes.iter().any(|cause| !cause.settings().is_empty()) => {}
             TableRowsExpired { .. } | Group(GroupCause::GroupIdChanged { .. }) => causes.insert(0, self.cause),
             cause => causes.push(cause),

@@ -1,7 +1,10 @@
 //! Why something went wrong.
 
+use kafka_lab_sim::application::{DatabaseName, Failure};
+
 use super::faults::Fault;
 use super::signals::Anomaly;
+use super::work_cause::WorkCause;
 use crate::cleanup::Hold;
 use crate::command::{Acks, GroupProtocol, Link, OffsetReset, Strategies};
 use crate::groups::member::FatalGroupError;
@@ -119,8 +122,6 @@ pub enum Cause {
     LinkDown(Link),
     /// The group hasn't reassigned the partitions of a member that stopped.
     OwnerGone { consumer: ConsumerIndex, session_ms: Option<u32> },
-    /// A rebalance is waiting for a member.
-    SlowRebalance { interval_ms: u32 },
     /// `auto.offset.reset=none` stopped the consumer.
     NoPosition(NoOffset),
     /// A transaction holds back the last stable offset.
@@ -217,14 +218,14 @@ pub enum Cause {
     AbortedRecordKept { consumer: ConsumerIndex },
     /// Compaction removed a record before a program that adds records up had read it.
     ChangeCompacted,
-    /// A handler keeps retrying a record that always fails.
-    BadRecordRetried { consumer: ConsumerIndex },
-    /// Such a record crashed its consumer.
-    BadRecordCrash { consumer: ConsumerIndex },
-    /// A handler went on without such a record.
-    BadRecordSkipped { consumer: ConsumerIndex },
+    /// A handler keeps retrying a record.
+    WorkRetried { consumer: ConsumerIndex, failure: Failure },
+    /// A failure crashed its consumer. The record's offset may have been committed before.
+    WorkCrashed { consumer: ConsumerIndex, failure: Failure, is_committed: bool },
+    /// A handler went on without a record that had failed.
+    WorkSkipped { consumer: ConsumerIndex, failure: Failure },
     /// A handler sent such a record to this topic.
-    DeadLettered { topic: TopicName },
+    DeadLettered { topic: TopicName, failure: Failure },
     /// A handler exited because it couldn't write its output.
     OutputFailed { consumer: ConsumerIndex },
     /// A handler is waiting for its producer.
@@ -326,7 +327,7 @@ pub enum Cause {
     /// A group waited for a transaction, which was ended by its `timeout_ms` if there is one.
     AwaitedTransaction { timeout_ms: Option<i32> },
     /// A handler retried one record for a long time.
-    AwaitedRetries { consumer: ConsumerIndex, backoff_ms: u32 },
+    AwaitedRetries { consumer: ConsumerIndex, backoff_ms: u32, failure: Failure },
     /// A partition had no leader at the time.
     WasOffline { partition: PartitionId, replicas: usize },
     /// A partition's ISR was too small at the time.
@@ -363,6 +364,18 @@ pub enum Cause {
     Fault(Fault),
     /// This producer's open transaction is where the cleaner stops.
     TransactionBlocksCleaner { producer: ProducerIndex, timeout_ms: i32 },
+    /// Compaction removed a record that nobody had read.
+    CompactedAway,
+    /// A producer's topic doesn't exist, and brokers create none by themselves.
+    TopicNotCreated(TopicName),
+    /// A broker was removed, and is still one of this partition's replicas.
+    ReplicaOnRemovedBroker { broker: BrokerId, partition: PartitionId },
+    /// Every replica had the record, and lost it with its disk.
+    AllReplicasErased { replicas: usize },
+    /// A handler inserted a row that another group's handler had inserted.
+    SharedDatabase { database: DatabaseName, other: GroupId },
+    /// What a consumer was doing.
+    Work(WorkCause),
     /// Something that a group did.
     Group(GroupCause),
     /// Something that a handler did.
@@ -408,12 +421,14 @@ pub enum GroupCause {
     GroupIdChanged { consumer: ConsumerIndex, to: GroupId },
     /// A group's first position was past records that it needed.
     StartedPast { group: GroupId, reset: OffsetReset },
+    /// A new group started after records that were in the log already.
+    StartedAtEnd { records: usize, reset: OffsetReset },
     /// Records were processed long ago, and the committed offset is still before them.
     CommitLag { lag: usize },
     /// In the last `ms`, more records arrived than were processed.
     FallingBehind { arrived: usize, processed: usize, ms: i64 },
     /// The `busy` ones of a group's members need all their time for the records of their `partitions`.
-    /// A hot partition is too much for a member by itself.
+    /// A hot partition is too much for a member by itself. With workers, `work_ms` is divided among them.
     AtCapacity { work_ms: u32, busy: usize, members: usize, partitions: usize, has_hot_partition: bool },
     /// A share group's members need all their time for the records that arrive.
     ShareAtCapacity { work_ms: u32, members: usize },

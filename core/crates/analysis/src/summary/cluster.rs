@@ -69,6 +69,7 @@ pub(super) struct Cluster {
     pub link_faults: BTreeMap<Link, Stamp>,
     /// Internal topics that couldn't be created when a client first needed them.
     pub missing_topics: BTreeMap<TopicName, Reason>,
+    pub removed_brokers: BTreeMap<BrokerId, Stamp>,
     pub full_disks: Vec<Reason>,
     /// Each capacity that a disk was given, oldest first.
     pub disk_sizes: Vec<(BrokerId, u64, Stamp)>,
@@ -122,6 +123,9 @@ impl Cluster {
                 self.not_running.remove(&(*consumer).into());
             }
             EventKind::Broker(BrokerEvent::DiskWiped { broker } | BrokerEvent::BrokerRemoved { broker, .. }) => {
+                if matches!(event.kind, EventKind::Broker(BrokerEvent::BrokerRemoved { .. })) {
+                    self.removed_brokers.insert(*broker, at);
+                }
                 for partition in self.partitions.values_mut() {
                     partition.log.replica(*broker).truncate(Offset::ZERO, Removal::Erased, at);
                 }
@@ -305,6 +309,14 @@ impl Cluster {
         let (broker, elected) = partition.leader?;
         let removal = partition.log.replicas.get(&broker).and_then(|it| it.removed.get(&entry)).copied();
         let (min_in_sync, replicas) = (self.topic(id.topic).settings.min_in_sync, partition.replicas);
+        let erasures = partition.log.replicas.values().filter_map(|replica| match replica.removed.get(&entry) {
+            Some((Removal::Erased, at)) => Some(*at),
+            _ => None,
+        });
+        let erasures: Vec<_> = erasures.collect();
+        if let Some(last) = erasures.iter().max().filter(|_| replicas > 1 && erasures.len() >= replicas) {
+            return Some(Cause::AllReplicasErased { replicas }.at(*last));
+        }
         Some(match (removal, partition.unclean) {
             (Some((Removal::PowerLoss, at)), _) => Cause::PowerLoss { broker, acks, min_in_sync, replicas }.at(at),
             (Some((Removal::Erased, at)), _) => Cause::ReplicaErased { broker, acks, min_in_sync, replicas }.at(at),

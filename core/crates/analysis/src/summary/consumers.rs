@@ -36,14 +36,13 @@ pub(super) struct Consumers {
 
 impl Consumers {
     pub(super) fn push(&mut self, event: &Event, cluster: &Cluster, outputs: &Outputs) {
-        self.finish_tasks(event.tick, event.into());
         if let Some(id) = consumer_of(&event.kind) {
             self.track_process(event, id, cluster);
             self.track_position(event, id, cluster.log(partition_of(event)));
         }
         match event.kind {
-            EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { ref records, .. }) => {
-                self.deliver(event, consumer, records, cluster, outputs)
+            EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { ref records, ref work_ms, .. }) => {
+                self.deliver(event, consumer, (records, work_ms), cluster, outputs)
             }
             EventKind::Controller(ControllerEvent::TopicDeleted { topic, .. }) => {
                 let all = self.groups.iter_mut().flat_map(|(_, group)| group.progress.iter_mut());
@@ -82,6 +81,10 @@ impl Consumers {
             }
             EventKind::Consumer(_, ConsumerEvent::ProgramDeployed { program, .. }) => {
                 group.table = Some(program.into())
+            }
+            EventKind::Consumer(_, ConsumerEvent::PartitionRevoked { .. }) if application.has_workers() => {
+                let partition = partition_of(event);
+                return group.abandon(application, |task| task.partition == partition && !task.is_started);
             }
             EventKind::Consumer(_, ConsumerEvent::ConsumerRestarted { .. }) => {}
             _ => return,
@@ -167,13 +170,20 @@ impl Consumers {
         }
     }
 
-    fn deliver(&mut self, event: &Event, id: ConsumerIndex, records: &[EntryId], cluster: &Cluster, outputs: &Outputs) {
+    fn deliver(
+        &mut self,
+        event: &Event,
+        id: ConsumerIndex,
+        (records, work_ms): (&[EntryId], &[u32]),
+        cluster: &Cluster,
+        outputs: &Outputs,
+    ) {
         let (partition, at) = (partition_of(event), Stamp::from(event));
         let (log, compacts) = (cluster.log(partition), cluster.topic(partition.topic).log.cleanup.compacts());
         let Some(group) = self.applications.get(&id).and_then(|it| self.groups.get_mut(&it.group())) else { return };
         self.next_done_at = Some(event.tick);
         let auto_commits = self.applications[&id].settings.auto_commit_ms.is_some();
-        for record in records {
+        for (index, record) in records.iter().enumerate() {
             let mut is_replay = false;
             if let Some(progress) = group.progress.get_mut(&partition) {
                 let setback = progress.setback.filter(|(had, _)| record.0 < *had).map(|(_, reason)| reason);
@@ -208,17 +218,18 @@ impl Consumers {
                 progress.advanced = at;
                 self.read += 1;
             }
-            self.applications[&id].enqueue(partition, *record, is_replay, at);
+            self.applications[&id].enqueue(partition, *record, is_replay, work_ms.get(index).copied().unwrap_or(0), at);
         }
     }
 
-    fn finish_tasks(&mut self, now: Tick, at: Stamp) {
+    /// Must be called for an event's time before anything else sees that event.
+    pub(super) fn finish_tasks(&mut self, now: Tick, at: Stamp) {
         if self.next_done_at.is_none_or(|next| next > now) {
             return;
         }
         for (id, application) in self.applications.iter_mut() {
             while application.next_done_at().is_some_and(|done| done <= now)
-                && let Some(task) = application.finish_task(at)
+                && let Some(task) = application.finish_task(0, at)
             {
                 self.history.iter_mut().for_each(|history| history.push((*id, task.partition, task.entry.0)));
                 let Some(group) = self.groups.get_mut(&application.group()) else { continue };

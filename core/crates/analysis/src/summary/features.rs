@@ -42,6 +42,10 @@ impl Features {
         self.members.iter().find(|(member, _)| *member == consumer).map(|(_, group)| group)
     }
 
+    pub(super) fn has_share_group(&self, partition: PartitionId) -> bool {
+        self.tallies.iter().any(|tally| tally.partition == partition)
+    }
+
     pub(super) fn skipped(&self) -> usize {
         self.tallies.iter().map(|tally| tally.abandoned + tally.counts.deleted).sum()
     }
@@ -98,16 +102,6 @@ impl Summarizer {
             }
             EventKind::Consumer(id, ConsumerEvent::Created(_) | ConsumerEvent::ConsumerAdded { .. }) => {
                 features.members.retain(|(member, _)| member != id);
-            }
-            EventKind::Consumer(consumer, ConsumerEvent::RecordsFetched { batches, .. })
-                if let Some(options) = features.clients.get(&Endpoint::from(*consumer))
-                    && let Some(application) = self.consumers.applications.get_mut(consumer) =>
-            {
-                application.slow_records.retain(|(of, ..)| *of != partition);
-                for record in batches.iter().flat_map(|stored| &stored.batch.records) {
-                    let ms = options.slow_ms([record.key.as_deref(), record.value.as_deref()]);
-                    application.slow_records.extend(ms.map(|ms| (partition, record.offset, ms)));
-                }
             }
             EventKind::Log(LogEvent::SegmentsDeleted { .. } | LogEvent::LogStartMoved { .. }) => {
                 features.tallies.iter_mut().filter(|it| it.partition == partition).for_each(|it| it.trimmed = at);

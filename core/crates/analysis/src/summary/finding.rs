@@ -1,7 +1,7 @@
 //! Findings, and how single records are grouped into them.
 
 use super::journeys::Obstacle;
-use super::{Cause, GroupCause, StreamCause};
+use super::{Cause, GroupCause, StreamCause, WorkCause};
 use crate::event::Event;
 use crate::ids::{EventId, GroupId, Offset, PartitionId, ProducerIndex, Tick, TopicName};
 use crate::pairs::insertion_sort_by_key;
@@ -174,6 +174,7 @@ impl Cause {
                 | Cause::PollIntervalTooShort { .. }
                 | Cause::RetriesOutlastPoll { .. }
                 | Cause::DelayOutlastsPoll { .. }
+                | Cause::Work(WorkCause::StoppedPolling { .. })
         )
     }
 }
@@ -338,7 +339,7 @@ impl Findings {
                 None => other.cause == finding.cause,
                 client => {
                     other.client == client
-                        && (other.cause == finding.cause
+                        && (other.cause.groups_with(finding.cause)
                             || other.origins.iter().any(|origin| origin.cause == finding.cause))
                 }
             };

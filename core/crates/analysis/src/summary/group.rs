@@ -3,6 +3,7 @@
 use litemap::LiteMap;
 
 use super::account::{ReadCounts, ReadState};
+use super::application::{Application, Task};
 use super::cluster::Cluster;
 use super::finding::{Findings, Stamp};
 use super::log::{EntryId, Log, ids};
@@ -71,6 +72,16 @@ impl Group {
         })
     }
 
+    /// A member drops these of its records unprocessed.
+    pub(super) fn abandon(&mut self, member: &mut Application, is_dropped: impl Fn(&Task) -> bool) {
+        for task in member.tasks.iter().filter(|task| is_dropped(task)) {
+            if let Some(progress) = self.progress.get_mut(&task.partition) {
+                progress.abandon(task.entry);
+            }
+        }
+        member.tasks.retain(|task| !is_dropped(task));
+    }
+
     pub(super) fn subscribed_at(&self, topic: TopicName) -> Option<Stamp> {
         self.subscriptions.iter().find(|(of, _)| of.is_none_or(|of| of == topic)).map(|(_, at)| *at)
     }
@@ -79,7 +90,13 @@ impl Group {
         if self.transactional_ids.is_empty() { &self.processed_twice } else { &self.committed_twice }
     }
 
-    fn state(&self, progress: &Progress, log: &Log, id: &EntryId, (scripted, handled): Results<'_>) -> ReadState {
+    pub(super) fn state(
+        &self,
+        progress: &Progress,
+        log: &Log,
+        id: &EntryId,
+        (scripted, handled): Results<'_>,
+    ) -> ReadState {
         progress.state(log, id, &|delivery| match delivery.polled.filter(|_| !delivery.outputs.is_empty()) {
             Some((consumer, at)) => {
                 let is_missing = delivery.outputs.iter().all(|output| handled.is_discarded(*output));
@@ -102,10 +119,10 @@ impl Group {
         }
     }
 
-    /// Turns a record that has left every log into a count.
-    pub(super) fn settle(&mut self, partition: PartitionId, log: &Log, id: &EntryId, outputs: Results<'_>) {
+    /// Turns a record that has left every log into a count. Returns whether it was skipped.
+    pub(super) fn settle(&mut self, partition: PartitionId, log: &Log, id: &EntryId, outputs: Results<'_>) -> bool {
         let Some(state) = self.progress.get(&partition).map(|progress| self.state(progress, log, id, outputs)) else {
-            return;
+            return false;
         };
         self.settled.add(state);
         let mut findings = std::mem::take(&mut self.settled_findings);
@@ -113,6 +130,7 @@ impl Group {
         self.settled_findings = findings;
         self.progress[&partition].deliveries.remove_mut(id);
         self.progress[&partition].skipped.remove_mut(id);
+        matches!(state, ReadState::Skipped(_))
     }
 
     /// Brings [`Progress::skipped`] up to date.

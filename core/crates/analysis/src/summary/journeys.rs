@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use kafka_lab_sim::application::{DatabaseEvent, DatabaseName, Exception, HandlerEvent, RowWrite};
+use kafka_lab_sim::application::{DatabaseEvent, DatabaseName, Exception, HandlerEvent, RowWrite, WorkOrder};
 use litemap::LiteMap;
 use rpds::{ListSync, RedBlackTreeMapSync};
 
@@ -10,7 +10,7 @@ use super::account::Account;
 use super::finding::{Culprit, Findings, Reason, Stamp};
 use super::log::{Entry, Log, OFFSET_MAX, ids};
 use super::producers::Producers;
-use super::{Cause, Client, FindingKind, partition_of};
+use super::{Cause, Client, FindingKind, WorkCause, partition_of};
 use crate::event::{Event, EventKind, ProducerEvent};
 use crate::ids::{ConsumerIndex, GroupId, Offset, PartitionId, ProducerIndex, RecordId, TopicName};
 use crate::world::World;
@@ -79,6 +79,8 @@ pub(super) struct Journeys {
     failures: LiteMap<ProducerIndex, Obstacle>,
     exits: LiteMap<ConsumerIndex, Obstacle>,
     producers: LiteMap<ConsumerIndex, ProducerIndex>,
+    /// Whether each consumer has workers that ignore keys.
+    unordered: LiteMap<ConsumerIndex, bool>,
     /// By output. They only count once that is stored.
     dead_letters: RedBlackTreeMapSync<RecordId, Sighting>,
     /// By source, with the number of laps.
@@ -121,7 +123,12 @@ impl Journeys {
     }
 
     fn obstruct(&mut self, input: Input, reason: Reason, failed_write: Option<TopicName>) {
-        let earlier = self.obstacles.get(&input).filter(|it| it.reason.cause.groups_with(reason.cause));
+        // The same record may fail in several members.
+        let earlier = self.obstacles.get(&input).filter(|it| match (it.reason.cause, reason.cause) {
+            (Cause::WorkCrashed { failure, .. }, Cause::WorkCrashed { failure: next, .. })
+            | (Cause::WorkRetried { failure, .. }, Cause::WorkRetried { failure: next, .. }) => failure == next,
+            (earlier, next) => earlier.groups_with(next),
+        });
         let (reason, attempts) = earlier.map_or((reason, 1), |it| (it.reason, it.attempts + 1));
         self.obstacles.insert_mut(input, Obstacle { reason, attempts, failed_write });
     }
@@ -150,14 +157,20 @@ impl Journeys {
         let mut route = self.route(record, (partition, offset), entry);
         let sighting = |position, reason| Sighting { consumer, record, position, reason };
         let output = match *detail {
-            HandlerEvent::Threw(_) => return self.obstruct(input, Cause::BadRecordCrash { consumer }.at(at), None),
-            HandlerEvent::WillRetry { .. } if self.obstacles.get(&input).is_none_or(Obstacle::is_retry) => {
-                return self.obstruct(input, Cause::BadRecordRetried { consumer }.at(at), None);
+            HandlerEvent::Threw(Exception::WorkFailed(_, failure)) => {
+                return self.obstruct(
+                    input,
+                    Cause::WorkCrashed { consumer, failure, is_committed: false }.at(at),
+                    None,
+                );
+            }
+            HandlerEvent::WillRetry { failure, .. } if self.obstacles.get(&input).is_none_or(Obstacle::is_retry) => {
+                return self.obstruct(input, Cause::WorkRetried { consumer, failure }.at(at), None);
             }
             HandlerEvent::WillRetry { .. } => return,
-            HandlerEvent::DeadLettered { output: (letter, topic), .. } => {
+            HandlerEvent::DeadLettered { output: (letter, topic), failure, .. } => {
                 self.dead_letters
-                    .insert_mut(letter, sighting((partition, offset), Cause::DeadLettered { topic }.at(at)));
+                    .insert_mut(letter, sighting((partition, offset), Cause::DeadLettered { topic, failure }.at(at)));
                 route.detour.get_or_insert((topic, at));
                 Some((letter, topic))
             }
@@ -172,9 +185,13 @@ impl Journeys {
                     && entry.key == route.key
                     && !self.advance_newest(database, &route)
                 {
-                    let reason = route
-                        .detour
-                        .map_or(Cause::HandledSeparately.at(at), |(topic, at)| Cause::TookDetour { topic }.at(at));
+                    let reason = match route.detour {
+                        Some((topic, at)) => Cause::TookDetour { topic }.at(at),
+                        None if self.unordered.get(&consumer) == Some(&true) => {
+                            WorkCause::WorkerOvertook { consumer }.at(at)
+                        }
+                        None => Cause::HandledSeparately.at(at),
+                    };
                     self.late_rows.push_front_mut((database, sighting(route.source, reason)));
                 }
                 output
@@ -222,7 +239,10 @@ impl Journeys {
             | HandlerEvent::Deferred { offset, .. }
             | HandlerEvent::DeadLettered { offset, .. }
             | HandlerEvent::Threw(Exception::WorkFailed(offset, _)) => return Some(offset),
-            HandlerEvent::Configured(ref settings) => self.producers.extend(settings.producer.map(|it| (consumer, it))),
+            HandlerEvent::Configured(ref settings) => {
+                self.producers.extend(settings.producer.map(|it| (consumer, it)));
+                self.unordered.insert(consumer, settings.pool.is_some_and(|pool| pool.order == WorkOrder::None));
+            }
             HandlerEvent::Threw(Exception::SendFailed) => {
                 let failure = *self.failures.get(self.producers.get(&consumer)?)?;
                 self.exits.insert(consumer, failure);
@@ -324,12 +344,12 @@ impl Obstacle {
             )
     }
 
-    fn is_retry(&self) -> bool {
-        matches!(self.reason.cause, Cause::BadRecordRetried { .. })
+    pub(super) fn is_retry(&self) -> bool {
+        matches!(self.reason.cause, Cause::WorkRetried { .. })
     }
 }
 
-fn group_of(world: &World, consumer: ConsumerIndex) -> Option<GroupId> {
+pub(super) fn group_of(world: &World, consumer: ConsumerIndex) -> Option<GroupId> {
     match world.share_consumer(consumer) {
         Some(share) => world.names().group(&share.group).map(GroupId::Named),
         None => Some(world.consumers.get(&consumer)?.group()),

@@ -2,15 +2,20 @@
 
 use std::ops::Range;
 
+use kafka_lab_sim::consumer_timeline::ConsumerActivity;
+use litemap::LiteMap;
+
 use super::application::Application;
-use super::faults::{explains, length_ms, overlap};
+use super::faults::{explains, length_ms};
 use super::finding::{Findings, Reason, Stamp};
 use super::group::{Backlog, Group};
 use super::log::{OFFSET_MAX, ids};
+use super::occupations::{explain_share, slowest_record};
 use super::overdue::{GRACE_MS, is_overdue};
 use super::trend::{Growth, NOT_DONE, WAIT_MS_MIN, lag_growth};
-use super::{Anomaly, Cause, FindingKind, GroupCause, Summarizer};
-use crate::ids::{PartitionId, Tick};
+use super::{Anomaly, Cause, FindingKind, GroupCause, Summarizer, WorkCause};
+use crate::ids::{PartitionId, Tick, TopicName};
+use crate::waits::{Occupation, Shares};
 use crate::world::World;
 
 /// Lag has to grow in two periods in a row, so that one burst doesn't count.
@@ -38,6 +43,8 @@ struct Periods {
 struct LaggingMember<'a> {
     application: &'a Application,
     partitions: Vec<PartitionId>,
+    /// Those with a record that has waited for long.
+    waiting_topics: Vec<TopicName>,
     arrived: usize,
     processed: usize,
     /// When its oldest unprocessed record was written.
@@ -113,7 +120,7 @@ impl Summarizer {
         let cause = GroupCause::FallingBehind {
             arrived: sum(|it| it.arrived),
             processed: sum(|it| it.processed),
-            ms: 2 * periods.ms,
+            ms: world.tick.0.min(2 * periods.ms),
         };
         let reason = cause.at(lagging.iter().map(|it| it.oldest).min()?);
         let fastest = lagging.iter().map(|it| it.application).min_by_key(|it| it.work_ms())?;
@@ -124,17 +131,25 @@ impl Summarizer {
             members: members().count(),
             partitions: sum(|it| it.partitions.len()),
         };
-        let limit = lagging.iter().all(|it| it.is_at_capacity).then(|| limit.at(fastest.assigned).into());
+        let limit = lagging.iter().all(|it| it.is_at_capacity).then(|| limit.at(fastest.assigned));
         let window = world.tick.plus_ms(-2 * periods.ms)..world.tick;
-        let limit = limit.or_else(|| {
-            let Application { id: consumer, retries, .. } = lagging.first()?.application;
-            let recent = || retries.iter().take_while(|(span, _)| span.end > window.start);
-            let ms = recent().map(|(span, _)| length_ms(&overlap(span, &window))).sum();
-            let retrying = GroupCause::BusyRetrying { consumer: *consumer, ms }.at(recent().last()?.1);
-            explains(ms, &window).then(|| retrying.into())
-        });
-        let partitions = lagging.into_iter().flat_map(|it| it.partitions);
-        findings.about_group(FindingKind::Warning, group.id, reason, partitions).trace(reason, limit);
+        let shares: Vec<_> = lagging.iter().map(|it| Shares::of(world, it.application.id, window.clone())).collect();
+        let slow_record = shares.iter().find_map(|it| slowest_record(world, it.get(Occupation::Work)?, &window));
+        let other =
+            shares.into_iter().filter_map(Shares::largest).find(|it| explains(it.ms, &window)).and_then(|share| {
+                let reason = explain_share(world, &share, &window, false)?;
+                match share.occupation {
+                    Occupation::Retries => {
+                        Some(GroupCause::BusyRetrying { consumer: share.consumer, ms: share.ms }.at(reason.at))
+                    }
+                    _ => Some(reason),
+                }
+            });
+        let starved = starvation(world, &lagging, &window);
+        let origins = [starved, slow_record.filter(|_| fastest.work_ms() > fastest.settings.work_ms), limit, other];
+        let partitions = lagging.iter().flat_map(|it| it.partitions.iter().copied());
+        let finding = findings.about_group(FindingKind::Warning, group.id, reason, partitions);
+        finding.trace(reason, origins.into_iter().flatten().take(1).map(Into::into));
         Some(())
     }
 
@@ -145,10 +160,17 @@ impl Summarizer {
         backlogs: &[Backlog],
         application: &'a Application,
     ) -> Option<LaggingMember<'a>> {
-        let owned = group.progress.iter().filter(|(_, progress)| progress.readers.contains_key(&application.id));
+        let owned = group.progress.iter().filter(|(_, progress)| {
+            progress.readers.contains_key(&application.id) && progress.owner == Some(application.id)
+        });
         let partitions = Vec::from_iter(owned.map(|(id, _)| *id));
         let waiting = backlogs.iter().filter(|it| partitions.contains(&it.partition));
-        let oldest = waiting.filter_map(|it| self.cluster.log(it.partition).written_at(it.first)).min()?;
+        let waiting: Vec<_> = waiting
+            .filter_map(|it| Some((self.cluster.log(it.partition).written_at(it.first)?, it.partition.topic)))
+            .collect();
+        let (oldest, _) = *waiting.iter().min()?;
+        let long = waiting.iter().filter(|(written, _)| written.tick.plus_ms(WAIT_MS_MIN) <= now);
+        let waiting_topics = long.map(|(_, topic)| *topic).collect();
         let delay_ms = application.handler.as_ref().map_or(0, |(settings, _)| settings.delay_ms);
         let work_ms = i64::from(application.work_ms());
         let waited_ms = Some(now.0 - oldest.tick.0 - i64::from(delay_ms) - work_ms).filter(|ms| *ms >= WAIT_MS_MIN)?;
@@ -180,6 +202,7 @@ impl Summarizer {
         (grows && (is_at_capacity || waited_ms >= GRACE_MS)).then_some(LaggingMember {
             application,
             partitions,
+            waiting_topics,
             arrived,
             processed,
             oldest,
@@ -216,4 +239,22 @@ impl Summarizer {
             .trace(reason, short.map(Into::into));
         Some(())
     }
+}
+
+/// The topic that took most of the members' time, if they also read one that needs little of it and waits.
+fn starvation(world: &World, members: &[LaggingMember<'_>], window: &Range<Tick>) -> Option<Reason> {
+    members.iter().find_map(|member| {
+        let (mut work_ms, mut first) = (LiteMap::<TopicName, i64>::new(), None);
+        let lanes = world.timeline(member.application.id)?.work_lanes(window.end);
+        for span in lanes.iter().flat_map(|lane| lane.spans(window.clone())) {
+            if let ConsumerActivity::Working(record) = span.value {
+                *work_ms.entry(record.partition.topic).or_default() += span.ms() / lanes.len() as i64;
+                first.get_or_insert(Stamp::from(&span));
+            }
+        }
+        let (&heavy, &ms) =
+            work_ms.iter().max_by_key(|(_, ms)| **ms).filter(|(_, ms)| 4 * **ms >= 3 * length_ms(window))?;
+        let starved = member.waiting_topics.iter().copied().find(|topic| *topic != heavy)?;
+        Some(WorkCause::Starved { heavy, starved, ms }.at(first?))
+    })
 }

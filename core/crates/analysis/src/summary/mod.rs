@@ -15,6 +15,7 @@ mod cause;
 mod cluster;
 mod commits;
 mod consumers;
+mod detours;
 mod faults;
 mod features;
 mod finding;
@@ -27,6 +28,7 @@ pub mod ledger;
 pub mod lineage;
 mod log;
 mod lookups;
+mod occupations;
 mod operators;
 mod origins;
 mod outboxes;
@@ -50,9 +52,10 @@ mod trend;
 mod warnings;
 mod windows;
 pub(crate) mod words;
+mod work_cause;
 
 pub use account::{Account, ReadCounts, WriteCounts};
-pub use account::{OperatorCounts, RowCounts, ShareCounts, TierCounts};
+pub use account::{OperatorCounts, RowCounts, ServiceCounts, SetAsideCounts, ShareCounts, TierCounts};
 pub use cause::Cause;
 pub use cause::{Awaited, GroupCause, StreamCause};
 pub use faults::{Fault, RuleName};
@@ -62,6 +65,7 @@ pub use setting::Setting;
 pub(crate) use setting::{BlamedSetting, SettingName};
 pub use signals::{Anomaly, Signal};
 pub use spells::NoFailover;
+pub use work_cause::WorkCause;
 
 use crate::cleanup::Removals;
 use crate::command::Acks;
@@ -104,8 +108,9 @@ pub struct Summary {
     pub account: Account,
     /// Ordered by kind, then by deciding event.
     pub findings: Vec<Finding>,
-    /// How often each was seen in the whole run.
+    /// How often each was seen in the whole run, outside Kafka's internal topics and in them.
     pub signals: Vec<(Signal, usize)>,
+    pub internal_signals: Vec<(Signal, usize)>,
     /// When each topic's settings last changed.
     pub configured: Vec<(TopicName, Tick)>,
     pub refusals: usize,
@@ -148,6 +153,7 @@ pub struct Summarizer {
     removals: Removals,
     refusals: usize,
     journeys: journeys::Journeys,
+    detours: detours::Detours,
     outboxes: outboxes::Outboxes,
     transactions: transactions::Transactions,
 }
@@ -165,6 +171,7 @@ impl Summarizer {
     pub fn push(&mut self, event: &Event) {
         self.moment += 1;
         self.refusals += usize::from(matches!(event.kind, EventKind::Refused(_)));
+        self.consumers.finish_tasks(event.tick, event.into());
         self.track_pauses(event);
         self.removals.push(event);
         self.faults.push(event);
@@ -178,6 +185,7 @@ impl Summarizer {
         self.journeys.push(event, &mut self.producers);
         if let Some(change) = change {
             self.producers.log_changed(event, &change, &self.cluster);
+            self.detours.stored(partition, &change.added);
             self.consumers.log_changed(event, &change, self.cluster.log(partition));
         }
         self.consumers.push(event, &self.cluster, &self.transactions.outputs);
@@ -188,6 +196,12 @@ impl Summarizer {
                 None => log::fingerprint(self.consumers.applications.get(id).map(application::Application::group)),
             };
             self.journeys.handle(event, (*id, reader, detail), self.cluster.log(partition), &mut self.producers);
+            self.detours.handle(event, (*id, reader, detail), self.cluster.log(partition));
+        }
+        if let EventKind::Consumer(id, ConsumerEvent::RecordsRead { records, .. }) = &event.kind
+            && self.consumers.applications.get(id).is_some_and(|it| it.handler.is_none())
+        {
+            self.detours.read(records);
         }
         self.outboxes.push(event, &self.producers);
         self.transactions.push(event, &self.consumers);
@@ -208,9 +222,11 @@ impl Summarizer {
     fn settle(&mut self, partition: PartitionId) {
         let Some(log) = self.cluster.partitions.get_mut(&partition).map(|it| &mut it.log) else { return };
         for id in log.gone_everywhere(self.consumers.first_unsettled(partition)) {
+            let mut is_skipped = self.features.has_share_group(partition);
             for (_, group) in self.consumers.groups.iter_mut() {
-                group.settle(partition, log, &id, (&self.transactions.outputs, &self.producers));
+                is_skipped |= group.settle(partition, log, &id, (&self.transactions.outputs, &self.producers));
             }
+            self.detours.settle(partition, log, &id, is_skipped);
             self.consumers.tallies.iter_mut().for_each(|(_, tally)| tally.totals.settle(log, &id));
             self.producers.settle(id.1);
             log.settle(&id);
@@ -230,7 +246,9 @@ impl Summarizer {
             lost: sum(|it| it.lost),
             failed: sum(|it| it.failed),
             duplicated: self.producers.duplicated + self.outboxes.duplicated() + self.features.duplicated + reprocessed,
-            skipped: self.features.skipped() + self.consumers.groups.values().map(group::Group::skipped).sum::<usize>(),
+            skipped: self.features.skipped()
+                + self.detours.deleted
+                + self.consumers.groups.values().map(group::Group::skipped).sum::<usize>(),
             replayed: self.consumers.replayed,
             resent: self.journeys.resent.values().sum(),
         }
@@ -365,7 +383,12 @@ impl Summarizer {
         let databases = world.databases().iter().map(|(name, it)| {
             (*name, RowCounts { rows: it.rows.len(), duplicates: it.duplicates(), outbox: it.outbox.size() })
         });
-        let mut account = Account { producers, databases: databases.collect(), ..Account::default() };
+        let services = world
+            .services()
+            .iter()
+            .map(|(name, it)| (*name, ServiceCounts { records: it.served.size(), duplicates: it.duplicates }));
+        let mut account =
+            Account { producers, databases: databases.collect(), services: services.collect(), ..Account::default() };
         let backlogs = self.producers.balance(&mut findings);
         self.report_stuck_producers(world, &backlogs, &mut findings);
         for group in self.consumers.groups.values() {
@@ -380,24 +403,36 @@ impl Summarizer {
         self.outboxes.report(world, &self.journeys, &mut findings);
         self.transactions.report(&mut findings);
         self.report_features(world, &mut account, &mut findings);
+        self.report_unfinished_work(world, &mut findings);
+        self.report_detours(world, &mut account, &mut findings);
         self.report_warnings(world, &mut findings);
         self.report_operators(world, &mut account, &mut findings);
+        for group in self.consumers.groups.values() {
+            self.report_late_start(group, &mut findings);
+        }
         self.report_ineffective_settings(world, &mut findings);
         self.journeys.report(world, &self.producers, &mut account, &mut findings);
         for id in self.producers.counts.keys() {
             self.report_compression(world, *id, &mut account, &mut findings);
         }
-        self.report_pauses(&mut findings);
+        self.report_pauses(world, &mut findings);
         self.trace_origins(world, &mut findings);
-        let signals = self.report_signals(world, &mut findings);
+        let [signals, internal_signals] = self.report_signals(world, &mut findings);
         let mut findings = findings.into_sorted();
         for finding in &mut findings {
             finding.cause = finding.cause.or_custom_rule(world);
         }
         let configured =
             self.cluster.topics.iter().filter_map(|(name, topic)| Some((*name, topic.configured?.tick))).collect();
-        let mut summary =
-            Summary { counts: self.counts(), account, findings, signals, configured, refusals: self.refusals };
+        let mut summary = Summary {
+            counts: self.counts(),
+            account,
+            findings,
+            signals,
+            internal_signals,
+            configured,
+            refusals: self.refusals,
+        };
         summary.counts.skipped = summary.records(FindingKind::Skipped);
         summary
     }

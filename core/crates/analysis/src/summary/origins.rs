@@ -9,11 +9,12 @@ use super::attempts::Evidence;
 use super::faults::{Fault, FaultId, Hop, explains, main_holdup};
 use super::finding::{Findings, Origin, Reason, Stamp};
 use super::journeys::Obstacle;
-use super::pauses::RESUME_MS;
-use super::{Awaited, Cause, Client, Finding, FindingKind, Summarizer};
+use super::occupations::{behind_early_commit, behind_expired_lock, behind_giving_up, behind_missed_poll};
+use super::overdue::metadata;
+use super::{Awaited, Cause, Client, Finding, FindingKind, Summarizer, WorkCause};
 use crate::cleanup::Hold;
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, PartitionId, ProducerIndex, Tick};
-use crate::waits::{self, Blocker};
+use crate::waits::{self, Blocker, RESUME_MS};
 use crate::world::{ErrorCode, OFFSETS_COMMIT_TIMEOUT_MS, PartitionView, World};
 
 impl Summarizer {
@@ -21,7 +22,7 @@ impl Summarizer {
         findings.replace_symptoms(|finding| {
             // A fatal error is worth a warning of its own, because the program has to exit.
             let fencing = self.fencing(finding).filter(|_| !matches!(finding.cause, Cause::FatalError(_)));
-            let reason = self.injection(finding).or(fencing)?;
+            let reason = self.injection(finding).or(fencing).or_else(|| self.missing_topic(world, finding))?;
             Some(Obstacle { reason, attempts: 0, failed_write: finding.failed_write.filter(|_| fencing.is_none()) })
         });
         for finding in findings.iter_mut() {
@@ -55,6 +56,25 @@ impl Summarizer {
         let is_rule = |origin: &Origin| matches!(origin.cause, Fault(self::Fault::Rule(_)));
         let rule = self.recorded(finding.reason().at).into_iter().find(is_rule).filter(|_| takes_error_as_true)?;
         Some(rule.cause.at(finding.reason().at))
+    }
+
+    /// Waiting for metadata is hopeless if nothing will create the topic.
+    fn missing_topic(&self, world: &World, finding: &Finding) -> Option<Reason> {
+        let Cause::NoMetadata { topic, .. } = finding.cause else { return None };
+        let is_missing = metadata(world.partition(PartitionId { topic, index: 0 })).is_none();
+        (is_missing && !world.auto_creates_topics()).then(|| Cause::TopicNotCreated(topic).at(finding.reason().at))
+    }
+
+    /// A replica that can never return, because its broker has been removed.
+    fn removed_replica(&self, world: &World, finding: &Finding, before: Stamp) -> Option<Origin> {
+        finding.partitions.iter().find_map(|&partition| {
+            let replicas = metadata(world.partition(partition))?.partition.replicas.iter().copied();
+            let mut removed = replicas.filter(|broker| !world.brokers.contains_key(broker));
+            let (broker, at) =
+                removed.find_map(|broker| Some((broker, *self.cluster.removed_brokers.get(&broker)?)))?;
+            (at.tick <= before.tick.plus_ms(RESUME_MS))
+                .then(|| Cause::ReplicaOnRemovedBroker { broker, partition }.at(at).into())
+        })
     }
 
     /// The evidence that was noted at this event.
@@ -106,6 +126,14 @@ impl Summarizer {
             origins(period.map(|period| period.behind_absences(until, &self.faults)).unwrap_or_default())
         };
         match cause {
+            NotEnoughReplicas { .. }
+            | CrashedBelowMinInSync { .. }
+            | BelowMinInSync { .. }
+            | WasBelowMinInSync { .. }
+                if let Some(removal) = self.removed_replica(world, finding, at) =>
+            {
+                vec![removal]
+            }
             DeliveryTimeout { .. }
             | BufferFull { .. }
             | RetriesExhausted { .. }
@@ -175,6 +203,7 @@ impl Summarizer {
     fn earlier_cause(&self, world: &World, finding: &Finding, Reason { cause, at }: Reason) -> Option<Origin> {
         use Cause::*;
         let (Stamp { event, tick }, mut partitions) = (at, finding.partitions.iter().copied());
+        let group = if let Some(Client::Group(group)) = finding.client { Some(group) } else { None };
         match cause {
             MemberExpelled { consumer, .. } => {
                 let member = self.consumers.applications.get(&consumer)?.settings.member?;
@@ -185,6 +214,12 @@ impl Summarizer {
             Cause::Fault(self::Fault::Crashed(Endpoint::Broker(broker))) | NotRunning(Endpoint::Broker(broker)) => {
                 let mut full_disks = self.cluster.full_disks.iter().copied();
                 full_disks.find(|full| full.cause == DiskFull { broker } && full.at.tick == tick).map(Origin::from)
+            }
+            Work(WorkCause::AwaitedCommit { consumer }) => {
+                let member = self.consumers.applications.get(&consumer)?.settings.member?;
+                let (path, wait) =
+                    (Hop::between(consumer, self.signals.coordinator(member.group, at)?), tick..finding.tick);
+                return main_holdup(self.faults.holdups(&path, &wait, 1), &wait).map(|id| self.faults.origin(id));
             }
             FatalError(_) => self.fencing(finding).map(Origin::from),
             NoCommittedOffset { .. } => partitions.find_map(|id| {
@@ -201,8 +236,13 @@ impl Summarizer {
                 return partitions.find_map(|id| self.cleaner_blocker(world.partition(id), offset)).map(Origin::from);
             }
             DiskFull { broker } => self.disk_filler(world, broker, at).map(|cause| cause.at(at).into()),
-            CommittedBeforeProcessing { consumer } => {
-                self.commit_mode(consumer, CommitMode::Before, CommitsFirst { consumer })
+            CommittedBeforeProcessing { consumer } => behind_early_commit(world, consumer, at).map(Origin::from),
+            PollIntervalTooShort { interval_ms } => {
+                behind_missed_poll(world, group?, interval_ms, tick).map(Origin::from)
+            }
+            LockExpired { lock_ms } => behind_expired_lock(world, group?, lock_ms, tick).map(Origin::from),
+            WorkCrashed { failure, .. } | WorkSkipped { failure, .. } | DeadLettered { failure, .. } => {
+                behind_giving_up(world, group?, failure, at).map(Origin::from)
             }
             OutputMissing { consumer } => {
                 self.commit_mode(consumer, CommitMode::Auto, CommitsWithoutOutput { consumer })

@@ -88,8 +88,13 @@ impl Summarizer {
         if let Some(reason) = self.unavailability(partition).filter(blocks) {
             return Some(reason);
         }
+        // A producer whose request is lost waits for its timeout, whatever becomes of the old leader.
+        let producer = if let Endpoint::Producer(id) = client { partition.producer(id) } else { None };
+        let awaits_timeout =
+            producer.is_some_and(|it| it.in_flight().any(|(asked, _)| waits::is_lost(partition, asked)));
         let fault = waits::in_partition(partition, client)
             .into_iter()
+            .filter(|wait| !awaits_timeout || !matches!(wait, Wait::DeposedLeader(_)))
             .filter(|wait| needs_replication || !wait.is_for_replication())
             .flat_map(|wait| wait.blockers(partition))
             .filter_map(|blocker| self.dated(&blocker))

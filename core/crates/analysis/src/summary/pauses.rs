@@ -3,21 +3,21 @@
 use std::ops::Range;
 
 use kafka_lab_sim::application::HandlerEvent;
-use rpds::RedBlackTreeMapSync;
+use rpds::{RedBlackTreeMapSync, VectorSync};
 
 use super::application::Application;
 use super::attempts::Evidence;
 use super::faults::{explains, length_ms, main_holdup};
-use super::finding::{Findings, Origin, Stamp};
-use super::log::{EntryId, OFFSET_MAX, ids};
+use super::finding::{Findings, Origin, Reason, Stamp};
+use super::log::{EntryId, OFFSET_MAX, fingerprint, ids};
+use super::occupations::{explain_rebalance, explain_share};
 use super::overdue::GRACE_MS;
-use super::{Awaited, Cause, Client, FindingKind, Summarizer, partition_of};
+use super::{Awaited, Cause, Client, FindingKind, Summarizer, WorkCause, partition_of};
 use crate::command::Polls;
 use crate::event::{ConsumerEvent, Event, EventKind, ProducerEvent};
-use crate::ids::{ConsumerIndex, Offset, PartitionId, ProducerIndex, RecordId, Tick};
-
-/// A pause only counts as ended by something that happened this close to its end. It allows for a heartbeat.
-pub(super) const RESUME_MS: i64 = 7_000;
+use crate::ids::{ConsumerIndex, GroupId, Offset, PartitionId, ProducerIndex, RecordId, Tick};
+use crate::waits::{Occupation, RESUME_MS, ReadWait, is_rebalancing, read_wait};
+use crate::world::World;
 
 #[derive(Clone, Debug)]
 struct Pause {
@@ -26,23 +26,39 @@ struct Pause {
     /// That of the longest wait is first.
     partitions: Vec<PartitionId>,
     ended: Stamp,
-    evidence: Evidence,
+    /// From the nearest cause back to the first.
+    evidence: Vec<Evidence>,
+}
+
+/// A group's wait that its members' timelines have yet to explain.
+#[derive(Clone, Debug)]
+struct ReadPause {
+    group: GroupId,
+    partition: PartitionId,
+    since: Tick,
+    ended: Stamp,
+    /// What was wrong on the way to the records, which is only known at the time.
+    fault: Option<Evidence>,
+    /// The same for each member that may have had the partition before its reader.
+    earlier_faults: Vec<(ConsumerIndex, Evidence)>,
+    lagging_follower: Option<Awaited>,
+    /// A wait is normal unless something is to blame, as when its reader is a new process.
+    is_expected: bool,
 }
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Pauses {
     /// For each client and kind of origin.
     longest: Vec<Pause>,
+    unexplained: VectorSync<ReadPause>,
     acknowledged: RedBlackTreeMapSync<(ProducerIndex, PartitionId), Tick>,
 }
 
 impl Pauses {
-    fn add(&mut self, client: Client, event: &Event, since: Tick, evidence: Evidence) {
-        let (ms, partitions) = (event.tick.0 - since.0, vec![partition_of(event)]);
-        let mut pause = Pause { client, ms, partitions, ended: event.into(), evidence };
-        let key = |pause: &Pause| match pause.evidence {
-            Evidence::Fault(_) => (pause.client, None),
-            Evidence::Other(origin) => (pause.client, Some(std::mem::discriminant(&origin.cause))),
+    fn add(&mut self, mut pause: Pause) {
+        let key = |pause: &Pause| match pause.evidence.last() {
+            Some(Evidence::Other(origin)) => (pause.client, Some(origin.cause.variant())),
+            _ => (pause.client, None),
         };
         let Some(known) = self.longest.iter_mut().find(|known| key(known) == key(&pause)) else {
             return self.longest.push(pause);
@@ -53,18 +69,73 @@ impl Pauses {
         pause.partitions.retain(|id| !known.partitions.contains(id));
         known.partitions.extend(pause.partitions);
     }
+
+    fn explain_reads(&mut self, world: &World) {
+        for pause in &std::mem::take(&mut self.unexplained) {
+            if let Some(evidence) = pause.evidence(world) {
+                let (client, ms) = (Client::Group(pause.group), pause.ended.tick.0 - pause.since.0);
+                self.add(Pause { client, ms, partitions: vec![pause.partition], ended: pause.ended, evidence });
+            }
+        }
+    }
+}
+
+impl ReadPause {
+    /// `None` if nothing was wrong.
+    fn evidence(&self, world: &World) -> Option<Vec<Evidence>> {
+        let window = self.since..self.ended.tick;
+        let other = |reason: Reason| Evidence::Other(reason.into());
+        let awaited = match read_wait(world, self.group, self.partition, &window) {
+            ReadWait::Rebalance(share) => {
+                return Some(
+                    explain_rebalance(world, &share, self.partition.topic, &window).into_iter().map(other).collect(),
+                );
+            }
+            ReadWait::Owner(share) if share.occupation == Occupation::Fetch => {
+                let earlier = self.earlier_faults.iter().find(|(member, _)| *member == share.consumer);
+                if let Some((_, fault)) = earlier.filter(|_| self.fault.is_none()) {
+                    return Some(vec![*fault]);
+                }
+                Awaited::Fetch
+            }
+            // An owner that is busy with many records is only lagging.
+            ReadWait::Owner(share) => {
+                let reason = explain_share(world, &share, &window, true)?;
+                let mut evidence = Vec::new();
+                if is_rebalancing(world, self.group, share.consumer, &window) {
+                    let awaited = WorkCause::AwaitedMember { consumer: share.consumer, is_ongoing: false };
+                    evidence.push(other(awaited.at(reason.at)));
+                }
+                evidence.push(other(reason));
+                if share.occupation == Occupation::Output {
+                    evidence.extend(self.fault);
+                }
+                return Some(evidence);
+            }
+            ReadWait::Unassigned => Awaited::Assignment,
+        };
+        let awaited = other(Cause::Awaited(self.lagging_follower.unwrap_or(awaited)).at(self.ended));
+        Some(vec![self.fault.or(Some(awaited).filter(|_| !self.is_expected))?])
+    }
 }
 
 impl Summarizer {
-    pub(super) fn report_pauses(&self, findings: &mut Findings) {
-        for &Pause { client, ms, ref partitions, ended, evidence } in &self.pauses.longest {
+    /// A live world forgets the start of its timelines, so its caller has the waits explained as it goes.
+    pub fn explain_waits(&mut self, world: &World) {
+        self.pauses.explain_reads(world);
+    }
+
+    pub(super) fn report_pauses(&self, world: &World, findings: &mut Findings) {
+        let mut pauses = self.pauses.clone();
+        pauses.explain_reads(world);
+        for &Pause { client, ms, ref partitions, ended, ref evidence } in &pauses.longest {
             let reason = match client {
                 Client::Producer(_) => Cause::WritesPaused { partition: partitions[0], ms }.at(ended),
                 Client::Group(_) => Cause::ReadsPaused { partition: partitions[0], ms }.at(ended),
             };
             let finding = findings.entry(FindingKind::Warning, Some(client), reason);
             finding.partitions.extend(partitions);
-            finding.trace(reason, [self.resolve(evidence)]);
+            finding.trace(reason, evidence.iter().map(|evidence| self.resolve(*evidence)));
         }
     }
 
@@ -77,27 +148,38 @@ impl Summarizer {
             EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { records, .. }) => {
                 self.reads_resumed(event, *consumer, records.first()?)
             }
-            EventKind::Consumer(consumer, ConsumerEvent::Handler(detail))
-                if matches!(
-                    **detail,
-                    HandlerEvent::Processed { .. }
-                        | HandlerEvent::Skipped { .. }
-                        | HandlerEvent::DeadLettered { .. }
-                        | HandlerEvent::Deferred { .. }
-                ) =>
-            {
-                let application = self.consumers.applications.get(consumer)?;
-                let since = application.bad_record.filter(|retry| retry.at.tick.plus_ms(GRACE_MS) <= event.tick)?.at;
-                let next = application.tasks.front()?.entry.0.plus(1);
-                let waiting_since = self.cluster.log(partition_of(event)).written_at(next)?.tick.max(since.tick);
-                let backoff_ms = application.handler.as_ref()?.0.retry_backoff_ms;
-                let origin = Cause::AwaitedRetries { consumer: *consumer, backoff_ms }.at(since).into();
-                (waiting_since.plus_ms(GRACE_MS) <= event.tick).then(|| {
-                    self.pauses.add(Client::Group(application.group()), event, waiting_since, Evidence::Other(origin))
-                })
-            }
+            EventKind::Consumer(consumer, ConsumerEvent::Handler(detail)) => match **detail {
+                HandlerEvent::Processed { offset, .. }
+                | HandlerEvent::Skipped { offset, .. }
+                | HandlerEvent::DeadLettered { offset, .. }
+                | HandlerEvent::Deferred { offset, .. } => self.work_resumed(event, *consumer, offset),
+                _ => None,
+            },
             _ => None,
         }
+    }
+
+    /// A handler has got past a record, behind which others may have waited.
+    fn work_resumed(&mut self, event: &Event, id: ConsumerIndex, offset: Offset) -> Option<()> {
+        let (partition, application) = (partition_of(event), self.consumers.applications.get(&id)?);
+        let task = application.tasks.front().filter(|_| !application.has_workers())?;
+        let (group, is_long) = (application.group(), |since: &Tick| since.plus_ms(GRACE_MS) <= event.tick);
+        let blocker = self.journeys.blocker(fingerprint(Some(group)), partition, offset);
+        let retried_since = blocker.filter(|(_, obstacle)| obstacle.is_retry()).map(|(_, it)| it.reason.at.tick);
+        let began = retried_since.or_else(|| application.slow_since(task, event.tick)).filter(is_long)?;
+        let since = Some(self.cluster.log(partition).written_at(offset.plus(1))?.tick.max(began)).filter(is_long)?;
+        let pause = ReadPause {
+            group,
+            partition,
+            since,
+            ended: event.into(),
+            fault: None,
+            earlier_faults: Vec::new(),
+            lagging_follower: None,
+            is_expected: true,
+        };
+        self.pauses.unexplained.push_back_mut(pause);
+        Some(())
     }
 
     fn writes_resumed(&mut self, event: &Event, record: RecordId) -> Option<()> {
@@ -112,7 +194,14 @@ impl Summarizer {
         let since = Some(last.max(send.created.tick.plus_ms(send.settings.linger_ms.into()))).filter(is_long)?;
         let awaited = || Evidence::Other(self.awaited_by(key.0, key.1, since, event.tick).at(event).into());
         let evidence = self.behind_write(key.0, key.1, Stamp { tick: since, ..send.created }, event.tick);
-        self.pauses.add(Client::Producer(record.producer), event, since, evidence.unwrap_or_else(awaited));
+        let (client, evidence) = (Client::Producer(record.producer), vec![evidence.unwrap_or_else(awaited)]);
+        self.pauses.add(Pause {
+            client,
+            ms: event.tick.0 - since.0,
+            partitions: vec![key.1],
+            ended: event.into(),
+            evidence,
+        });
         Some(())
     }
 
@@ -120,9 +209,12 @@ impl Summarizer {
         let (partition, reader) = (partition_of(event), self.consumers.applications.get(&id)?);
         let progress = self.consumers.groups.get(&reader.group())?.progress.get(&partition)?;
         let is_long = |since: &Tick| since.plus_ms(GRACE_MS) <= event.tick;
-        let since = Some(progress.advanced.tick.max(progress.worked_until)).filter(is_long)?;
-        // A consumer that is busy with its other partitions is only lagging.
-        let busy_until = reader.last_done.filter(|_| reader.assigned.tick <= since).map_or(since, |done| done.tick);
+        // A consumer that is busy is only lagging, unless one record has kept it. A handler reports its own such record.
+        let was_kept = reader.last_slow_done.is_some_and(|done| done > progress.advanced.tick);
+        let worked_until = if was_kept && reader.handler.is_none() { Tick::ZERO } else { progress.worked_until };
+        let since = Some(progress.advanced.tick.max(worked_until)).filter(is_long)?;
+        let busy_until =
+            reader.last_done.filter(|_| reader.assigned.tick <= since && !was_kept).map_or(since, |done| done.tick);
         let log = self.cluster.log(partition);
         // Records that it reads again on purpose weren't waiting for it.
         let is_replay = |id: &EntryId| progress.deliveries.get(id).is_some_and(|delivery| delivery.expects_replay);
@@ -133,20 +225,32 @@ impl Summarizer {
         let offset = first_new.0.max(progress.frontier);
         let written = log.written_at(offset)?;
         let window = Some(since.max(busy_until).max(written.tick)).filter(is_long)?..event.tick;
-        let evidence = self.why_paused(reader, (partition, offset), &window);
-        let was_closed = evidence.is_none() && reader.started.tick > window.start;
-        let awaited = self.awaited_by_reader(reader, (partition, offset), &window);
-        let evidence = evidence.unwrap_or(Evidence::Other(Cause::Awaited(awaited).at(event).into()));
-        (reader.settings.polls == Polls::InALoop && !was_closed)
-            .then(|| self.pauses.add(Client::Group(reader.group()), event, window.start, evidence))
-    }
-
-    fn awaited_by_reader(&self, reader: &Application, position: (PartitionId, Offset), wait: &Range<Tick>) -> Awaited {
-        match self.replication.lacking(position, wait).into_iter().max_by_key(|(_, part)| length_ms(part)) {
-            Some(([follower, _], part)) if explains(length_ms(&part), wait) => Awaited::Follower(follower),
-            _ if explains(reader.assigned.tick.0 - wait.start.0, wait) => Awaited::Assignment,
-            _ => Awaited::Fetch,
+        if reader.settings.polls == Polls::ByHand {
+            return None;
         }
+        let lacking =
+            self.replication.lacking((partition, offset), &window).into_iter().max_by_key(|(_, part)| length_ms(part));
+        let lacking = lacking.filter(|(_, part)| explains(length_ms(part), &window));
+        let mut earlier_faults = Vec::new();
+        if reader.assigned.tick > window.start && !self.faults.is_empty() {
+            for member in self.consumers.applications.values().filter(|it| it.group() == reader.group() && it.id != id)
+            {
+                earlier_faults
+                    .extend(self.behind_read(member.id, (partition, offset), &window).map(|it| (member.id, it)));
+            }
+        }
+        let pause = ReadPause {
+            earlier_faults,
+            group: reader.group(),
+            partition,
+            since: window.start,
+            ended: event.into(),
+            fault: self.why_paused(reader, (partition, offset), &window),
+            lagging_follower: lacking.map(|([follower, _], _)| Awaited::Follower(follower)),
+            is_expected: reader.started.tick > window.start,
+        };
+        self.pauses.unexplained.push_back_mut(pause);
+        Some(())
     }
 
     /// What kept a record from being committed, and then from being fetched.
@@ -174,20 +278,6 @@ impl Summarizer {
         window: &Range<Tick>,
     ) -> Option<Evidence> {
         let ended_it = |at: Tick| (window.end.0 - at.0).abs() <= RESUME_MS;
-        let members = || self.consumers.applications.values().filter(|member| member.group() == reader.group());
-        let awaited = |member: &Application| {
-            let consumer = member.id;
-            if let Some((_, gone)) = member.awaited_until().filter(|(until, _)| ended_it(*until)) {
-                let reads_other_topic = member.topic != reader.topic;
-                return Some(
-                    Cause::AwaitedSession { consumer, session_ms: member.session_ms(), reads_other_topic }.at(gone.at),
-                );
-            }
-            member.last_done.filter(|done| ended_it(done.tick))?;
-            let polled = member.slow_poll.filter(|poll| poll.tick <= window.start.plus_ms(RESUME_MS))?;
-            Some(Cause::AwaitedPoll { consumer, max_poll_records: member.settings.max_poll_records }.at(polled))
-        };
-        let rebalance = members().filter(|_| ended_it(reader.assigned.tick)).find_map(awaited);
         let transaction = || {
             let (opened, ended) =
                 self.cluster.log(partition).long_transaction.filter(|_| reader.settings.reads_committed)?;
@@ -195,8 +285,7 @@ impl Summarizer {
             (opened.tick <= window.start && ended_it(ended))
                 .then(|| Cause::AwaitedTransaction { timeout_ms }.at(opened))
         };
-        (rebalance.map(Origin::from))
-            .or_else(|| self.late_discovery(Client::Group(reader.group()), partition, window.end))
+        self.late_discovery(Client::Group(reader.group()), partition, window.end)
             .or_else(|| self.replication.outage(partition, window, true))
             .or_else(|| transaction().map(Origin::from))
             .map(Evidence::Other)

@@ -25,6 +25,8 @@ pub(super) struct Delivery {
     pub done_at: Option<Tick>,
     /// A handler repeated its effect, so it already counts as a duplicate.
     pub has_repeated_effect: bool,
+    /// A call for it had its effect, but timed out.
+    pub has_timed_out: bool,
     /// It only counts as processed because an external client committed its offset.
     pub is_assumed: bool,
     /// By transactions that committed its offset.

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use kafka_lab_sim::application::{Exception, HandlerEvent, Outcome, RowWrite};
+use kafka_lab_sim::application::{Call, CallEffect, Exception, HandlerEvent, Outcome, RowWrite};
 use kafka_lab_sim::features::{
     ArchiveReason, GroupName, RecordChange, RecordState, ShareCause, ShareEvent, ShareProgress,
 };
@@ -14,7 +14,7 @@ use super::log::{Cleanup, Log, OFFSET_MAX, ids};
 use super::overdue::is_overdue;
 use super::progress::Repeats;
 use super::trend::{NOT_DONE, WAIT_MS_MIN, lag_growth};
-use super::{Cause, Client, FindingKind, GroupCause, Summarizer};
+use super::{Cause, FindingKind, GroupCause, Summarizer, WorkCause};
 use crate::command::Polls;
 use crate::ids::{ConsumerIndex, GroupId, Offset, PartitionId, RecordId, Tick};
 use crate::queries::readable_replica;
@@ -134,13 +134,28 @@ impl Tally {
     /// Returns whether this makes the record a duplicate. An upsert has no second effect.
     pub(super) fn handle(&mut self, consumer: ConsumerIndex, event: &HandlerEvent, at: Stamp) -> bool {
         let (offset, has_output, row) = match *event {
-            HandlerEvent::Processed { offset, outcome: Outcome::Filtered, .. } => {
+            HandlerEvent::Processed {
+                offset,
+                call: Some(call @ Call { effect: Some(CallEffect::Repeated), .. }),
+                ..
+            }
+            | HandlerEvent::CallFailed { offset, call: call @ Call { effect: Some(CallEffect::Repeated), .. } } => {
+                let after_timeout = self.attempts.get(&offset).is_some_and(|it| it.processed == Repeats::Never);
+                return self.add_duplicate(
+                    offset,
+                    Cause::Work(WorkCause::CalledAgain { consumer, service: call.service, after_timeout }),
+                    at,
+                );
+            }
+            HandlerEvent::Processed { offset, outcome: Outcome::Filtered, .. }
+            | HandlerEvent::Processed { offset, call: Some(_), output: None, row: None, .. } => {
                 (offset, false, Some(RowWrite::Unchanged))
             }
             HandlerEvent::Processed { offset, output, row, .. } => (offset, output.is_some(), row.map(|it| it.1)),
             HandlerEvent::DeadLettered { offset, .. } | HandlerEvent::Deferred { offset, .. } => (offset, true, None),
-            HandlerEvent::Threw(Exception::WorkFailed(_, _)) => {
-                self.findings.warn(None, Cause::BadRecordCrash { consumer }.at(at), None);
+            HandlerEvent::Threw(Exception::WorkFailed(offset, failure)) => {
+                let is_committed = !self.attempts.contains_key(&offset);
+                self.findings.warn(None, Cause::WorkCrashed { consumer, failure, is_committed }.at(at), None);
                 return false;
             }
             _ => return false,
@@ -153,12 +168,20 @@ impl Tally {
             _ => Some(attempts.returned.map_or(Cause::Unexplained, |it| it.cause)),
         };
         attempts.processed.add(true);
-        if let Some(cause) = cause {
-            attempts.processed = Repeats::Several;
-            let reason = cause.at(attempts.returned.map_or(at, |it| it.at));
-            self.findings.entry(FindingKind::Reprocessed, None, reason).records += 1;
-        }
-        cause.is_some()
+        cause.is_some_and(|cause| self.add_duplicate(offset, cause, at))
+    }
+
+    /// Returns whether it wasn't one already.
+    fn add_duplicate(&mut self, offset: Offset, cause: Cause, at: Stamp) -> bool {
+        let Some(attempts) = self.attempts.get_mut(&offset).filter(|it| it.processed != Repeats::Several) else {
+            return false;
+        };
+        attempts.processed = Repeats::Several;
+        let reason = cause.at(attempts.returned.map_or(at, |it| it.at));
+        let finding = self.findings.entry(FindingKind::Reprocessed, None, reason);
+        finding.records += 1;
+        finding.trace(reason, attempts.returned.filter(|it| it.cause != cause).map(Into::into));
+        true
     }
 
     /// Keeps only the findings of the records before `end`.
@@ -201,7 +224,9 @@ impl Summarizer {
         }
         if let Some(group) = world.names().group(&tally.group) {
             for it in tally.findings.into_sorted() {
-                findings.add(it.kind, Client::Group(GroupId::Named(group)), it.reason(), (tally.partition, it.records));
+                let finding = findings.about_group(it.kind, GroupId::Named(group), it.reason(), [tally.partition]);
+                finding.records += it.records;
+                finding.trace(it.reason(), it.origins.iter().copied());
             }
         }
         let ShareCounts { accepted, locked, waiting, rejected, at_limit, deleted, .. } = tally.counts;

@@ -5,9 +5,10 @@ use std::collections::BTreeSet;
 use kafka_lab_sim::client::{ApiKey, EXTERNAL_PRODUCER};
 use kafka_lab_sim::event::ConnectionEventKind;
 use litemap::LiteMap;
+use rpds::RedBlackTreeMapSync;
 
 use super::finding::{Findings, Reason, Stamp};
-use super::spells::NoFailover;
+use super::spells::{NoFailover, Spell};
 use super::{Cause, Client, Finding, FindingKind, GroupCause, Summarizer, partition_of};
 use crate::event::{
     ConsumerEvent, ControllerEvent, Event, EventKind, GroupEvent, NetworkEvent, ProcessEvent, ProducerEvent,
@@ -15,7 +16,8 @@ use crate::event::{
 use crate::groups::member::MemberTurn;
 use crate::groups::{GroupPhase, GroupTurn};
 use crate::ids::{
-    BrokerId, ConsumerIndex, Endpoint, GroupId, GroupIndex, MessageKind, PartitionId, ProducerIndex, TopicName,
+    BrokerId, ConsumerIndex, Endpoint, GroupId, GroupIndex, MessageKind, PartitionId, ProducerIndex, RecordId,
+    TopicName,
 };
 use crate::world::{MetadataRecord, World};
 
@@ -103,9 +105,11 @@ pub(super) struct Signals {
     is_answering_metadata: bool,
     auto_created: LiteMap<TopicName, Stamp>,
     /// What they read is unknown.
-    has_external_readers: bool,
+    pub has_external_readers: bool,
     /// The latest record of each producer that a consumer has read from a topic, and its partition.
     latest_read: LiteMap<(ConsumerIndex, ProducerIndex, TopicName), (u32, u16)>,
+    /// Whether a producer chose the partitions of its records, from each of these on.
+    spread_from: RedBlackTreeMapSync<RecordId, bool>,
     unordered: Findings,
 }
 
@@ -122,6 +126,11 @@ impl Signals {
         }
         (known.coordinator, known.epoch) = (coordinator, epoch);
         known.has_formed |= epoch > 0;
+    }
+
+    fn is_spread(&self, record: RecordId) -> bool {
+        let own = RecordId { count: 0, ..record }..=record;
+        self.spread_from.range(own).next_back().is_some_and(|(_, is_spread)| *is_spread)
     }
 
     pub(super) fn coordinator(&self, group: GroupIndex, at: Stamp) -> Option<BrokerId> {
@@ -155,6 +164,11 @@ impl Summarizer {
                 signals.is_answering_metadata = api == ApiKey::Metadata;
                 signals.has_external_readers |= matches!(api, ApiKey::Fetch | ApiKey::ShareFetch);
             }
+            EventKind::Producer(_, ProducerEvent::RecordAccumulated { record, is_spread })
+                if signals.is_spread(record.name) != *is_spread =>
+            {
+                signals.spread_from.insert_mut(record.name, *is_spread);
+            }
             EventKind::Commanded(_) => {
                 signals.is_answering_metadata = false;
             }
@@ -176,25 +190,39 @@ impl Summarizer {
     fn track_order(&mut self, event: &Event, consumer: ConsumerIndex, records: &[super::log::EntryId]) -> Option<()> {
         let (partition, group) = (partition_of(event), self.consumers.applications.get(&consumer)?.group());
         let frontier = self.consumers.groups.get(&group)?.progress.get(&partition)?.frontier;
-        for id @ (_, record) in records.iter().filter(|id| id.0 >= frontier && id.1.producer != EXTERNAL_PRODUCER) {
+        for (_, record) in records.iter().filter(|id| id.0 >= frontier && id.1.producer != EXTERNAL_PRODUCER) {
             let latest = self.signals.latest_read.entry((consumer, record.producer, partition.topic)).or_default();
             if record.count >= latest.0 {
                 *latest = (record.count, partition.index);
-            } else if latest.1 != partition.index && self.cluster.log(partition).entries.get(id)?.key.is_none() {
+            } else if let (_, later_index) = *latest
+                && later_index != partition.index
+                && self.signals.is_spread(*record)
+            {
                 let reason = Cause::Signal(Anomaly::Unordered { producer: record.producer }).at(event);
-                let partitions = [partition, PartitionId { index: latest.1, ..partition }];
+                let partitions = [partition, PartitionId { index: later_index, ..partition }];
                 self.signals.unordered.about_group(FindingKind::Note, group, reason, partitions);
             }
         }
         Some(())
     }
 
-    /// Comes last, so that it can leave out a note that another finding has told.
-    pub(super) fn report_signals(&self, world: &World, findings: &mut Findings) -> Vec<(Signal, usize)> {
+    /// Comes last, so that it can leave out a note that another finding has told. The internal topics' counts are second.
+    pub(super) fn report_signals(&self, world: &World, findings: &mut Findings) -> [Vec<(Signal, usize)>; 2] {
         let (offline, thin) = (self.offline_spells(world), self.under_replicated_spells(world));
         self.report_spells(world, [&offline, &thin], findings);
         findings.merge(&self.signals.unordered);
-        let periods = self.replication.partitions().flat_map(|id| self.replication.periods(id));
+        let of_partitions = |is_internal: bool| {
+            let count = |spells: &[Spell<'_>]| {
+                spells.iter().filter(|it| it.partition.topic.is_internal() == is_internal).count()
+            };
+            let partitions = self.replication.partitions().filter(|id| id.topic.is_internal() == is_internal);
+            let periods = partitions.flat_map(|id| self.replication.periods(id));
+            vec![
+                (Signal::OfflinePartitions, count(&offline)),
+                (Signal::UnderReplicatedPartitions, count(&thin)),
+                (Signal::IsrShrinks, periods.map(|(period, _)| period.removed.len()).sum()),
+            ]
+        };
         let with = |is_meant: fn(Cause) -> bool| findings.iter().filter(move |finding| is_meant(finding.cause));
         let overdue = with(|cause| matches!(cause, Cause::OutlivesRetention(_))).flat_map(|it| &it.partitions);
         let overdue = overdue.collect::<BTreeSet<_>>().len();
@@ -203,16 +231,15 @@ impl Summarizer {
         });
         let growing = growing.count();
         findings.retain(|finding, all| !is_lag_of_pause(finding, all));
-        vec![
-            (Signal::OfflinePartitions, offline.len()),
-            (Signal::UnderReplicatedPartitions, thin.len()),
-            (Signal::IsrShrinks, periods.map(|(period, _)| period.removed.len()).sum()),
+        let mut signals = of_partitions(false);
+        signals.extend([
             (Signal::Rebalances, self.report_rebalances(findings)),
             (Signal::GroupsWithGrowingLag, growing),
             (Signal::UnreadTopics, self.report_topics(world, findings)),
             (Signal::AutoCreatedTopics, self.signals.auto_created.len()),
             (Signal::PartitionsPastRetention, overdue),
-        ]
+        ]);
+        [signals, of_partitions(true)]
     }
 
     /// It is normal for each member to cause one when it joins, and one when it leaves.

@@ -37,6 +37,7 @@ impl Summarizer {
             | EventKind::Consumer(
                 _,
                 ConsumerEvent::PartitionAssigned { .. }
+                | ConsumerEvent::PartitionRevoked { .. }
                 | ConsumerEvent::PositionReset { .. }
                 | ConsumerEvent::PositionSought { .. }
                 | ConsumerEvent::ConsumerRestarted { .. }

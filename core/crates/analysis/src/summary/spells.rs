@@ -33,7 +33,7 @@ struct Stretch<'a> {
 
 /// All of one partition's time in an abnormal state.
 pub(super) struct Spell<'a> {
-    partition: PartitionId,
+    pub partition: PartitionId,
     is_offline: bool,
     times: usize,
     ms: i64,

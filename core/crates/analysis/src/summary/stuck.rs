@@ -6,14 +6,16 @@ use super::finding::{Findings, Reason, Stamp};
 use super::group::{Backlog, Group};
 use super::journeys::Obstacle;
 use super::log::{fingerprint, ids};
-use super::overdue::{is_overdue, metadata};
+use super::occupations::{explain_rebalance, unfinished_work};
+use super::overdue::{GRACE_MS, is_overdue, metadata};
 use super::progress::Progress;
-use super::{Cause, Client, FindingKind, GroupCause, Summarizer};
+use super::{Cause, Client, FindingKind, GroupCause, Summarizer, WorkCause};
 use crate::command::{Acks, Polls};
 use crate::groups::GroupPhase;
 use crate::groups::member::Step;
 use crate::ids::{GroupId, PartitionId, ProducerIndex, TopicName};
-use crate::state::BlockedOn;
+use crate::state::{BlockedOn, PauseReason};
+use crate::waits::{Occupation, ReadWait, Shares, read_wait, retried_record};
 use crate::world::{Asking, Consumer, ErrorCode, PartitionView, Process, Producer, REQUEST_TIMEOUT_MS, World};
 
 /// A fetch that has had no response for this long has been lost.
@@ -102,11 +104,16 @@ impl Summarizer {
         for backlog in backlogs {
             let (view, progress) = (world.partition(backlog.partition), &group.progress[&backlog.partition]);
             let owners = members.iter().filter(|member| view.place(member.id).is_some_and(|place| place.assigned));
-            let retrying = self.consumers.applications.values().find_map(|it| {
-                let blocks = progress.owner == Some(it.id) && it.group() == group.id;
-                it.bad_record.filter(|reason| blocks && is_overdue(world, reason.at))
-            });
-            let reason = match owners.min_by_key(|owner| owner.process() != Process::Up) {
+            // A member that has been removed takes the partition for its own until it polls.
+            let owner = owners.min_by_key(|owner| (owner.process() != Process::Up, Some(owner.id) != progress.owner));
+            let retrying = owner.and_then(|owner| self.retrying(world, owner, backlog.partition));
+            if owner.is_none()
+                && progress.livelock.is_none()
+                && self.report_held_rebalance(world, group, backlog, findings)
+            {
+                continue;
+            }
+            let reason = match owner {
                 _ if retrying.is_some() => progress.repeated_poll.map(|(_, missed_poll)| missed_poll).or(retrying),
                 _ if progress.livelock.is_some() && !members.is_empty() => progress.livelock,
                 Some(owner) => self.no_position(owner).or_else(|| self.why_unread(view, owner, progress, backlog)),
@@ -119,9 +126,8 @@ impl Summarizer {
             // A record only blocks until its retries are used up. It is the missed poll that brings it back.
             let blocker = blocker.filter(|_| !reason.is_some_and(|reason| reason.cause.is_missed_poll()));
             // One failure that wasn't about the record won't happen to the member that the group is waiting for.
-            let awaits_member = reason.is_some_and(|it| {
-                matches!(it.cause, Cause::OwnerGone { .. } | Cause::Rebalancing | Cause::SlowRebalance { .. })
-            });
+            let awaits_member =
+                reason.is_some_and(|it| matches!(it.cause, Cause::OwnerGone { .. } | Cause::Rebalancing));
             let is_lasting = |it: &Obstacle| match it.attempts {
                 1 if awaits_member => it.is_about_record(),
                 attempts => reason.is_some() || attempts > 1 && is_overdue(world, it.reason.at),
@@ -144,6 +150,34 @@ impl Summarizer {
             finding.records += records;
             finding.trace(reason, reset.filter(|_| !is_harmless).map(Into::into));
         }
+    }
+
+    /// The first failure of a record that has been holding up this partition for long.
+    fn retrying(&self, world: &World, owner: &Consumer, partition: PartitionId) -> Option<Reason> {
+        let record = retried_record(owner, partition)?;
+        let (_, obstacle) = self.journeys.blocker(fingerprint(Some(owner.group())), record.partition, record.offset)?;
+        Some(obstacle.reason).filter(|reason| is_overdue(world, reason.at))
+    }
+
+    /// Returns whether a partition has had no owner for long, because a rebalance is waiting for a member's poll.
+    fn report_held_rebalance(&self, world: &World, group: &Group, backlog: &Backlog, findings: &mut Findings) -> bool {
+        let window = world.tick.plus_ms(-GRACE_MS)..world.tick;
+        let ReadWait::Rebalance(share) = read_wait(world, group.id, backlog.partition, &window) else { return false };
+        let is_rebalancing = matches!(group.id, GroupId::Named(id) if world.group_state(id).is_some_and(|(phase, _)| phase == GroupPhase::PreparingRebalance));
+        if share.occupation == Occupation::Silence || !is_rebalancing || !is_overdue(world, backlog.since) {
+            return false;
+        }
+        let since =
+            world.timeline(share.consumer).and_then(|it| it.polls.at(world.tick)).map_or(window.start, |gap| gap.since);
+        let whole = Shares::of(world, share.consumer, since..world.tick).largest().unwrap_or(share);
+        let mut reasons = explain_rebalance(world, &whole, backlog.partition.topic, &(since..world.tick));
+        reasons.retain(|reason| !matches!(reason.cause, Cause::Work(WorkCause::AwaitedMember { .. })));
+        let Some(at) = reasons.first().map(|reason| reason.at) else { return false };
+        let reason = WorkCause::AwaitedMember { consumer: whole.consumer, is_ongoing: true }.at(at);
+        let finding = findings.about_group(FindingKind::Stuck, group.id, reason, [backlog.partition]);
+        finding.records += backlog.records;
+        finding.trace(reason, reasons.into_iter().map(Into::into));
+        true
     }
 
     /// How much of a backlog its consumer won't process in its new group either, and the reset that passed it.
@@ -184,7 +218,19 @@ impl Summarizer {
     ) -> Option<Reason> {
         let (world, place, application) =
             (partition.world, partition.place(owner.id)?, self.consumers.applications.get(&owner.id)?);
-        if application.next_done_at().is_some() {
+        let pause = world.timeline(owner.id)?.claims.get(&partition.id).and_then(|claims| claims.at(world.tick));
+        if let Some(pause) = pause.filter(|_| place.paused == Some(PauseReason::Command)) {
+            let reason = WorkCause::Paused { consumer: owner.id, is_ongoing: true }.at((&pause).into());
+            return Some(reason).filter(|reason| is_overdue(world, reason.at.max(backlog.since)));
+        }
+        let is_held_up = !application.has_workers() || place.paused.is_some();
+        if let Some(hung) = unfinished_work(world, owner.id).into_iter().find(|work| work.is_hung && is_held_up) {
+            return Some(hung.reason);
+        }
+        let is_working = application.has_workers() && !application.tasks.is_empty() && !owner.is_handling();
+        if application.next_done_at().is_some()
+            || owner.process() == Process::Up && (is_working || place.paused.is_some())
+        {
             return None;
         }
         if owner.is_handling() && owner.process() == Process::Up {
@@ -298,15 +344,7 @@ impl Summarizer {
                 Some(Cause::NotPolling { consumer: active.id }.at(backlog.since))
             }
             Some(GroupPhase::PreparingRebalance | GroupPhase::CompletingRebalance | GroupPhase::Reconciling) => {
-                let at = last_owner.map_or(backlog.since, |reason| reason.at);
-                let is_busy = |it: &&Consumer| {
-                    it.busy_until > world.tick || it.is_handling() || it.settings.polls == Polls::ByHand
-                };
-                let slow = live_members(world, group).into_iter().find(is_busy).and_then(|it| it.settings.member);
-                Some(
-                    slow.map_or(Cause::Rebalancing, |it| Cause::SlowRebalance { interval_ms: it.max_poll_interval_ms })
-                        .at(at),
-                )
+                Some(Cause::Rebalancing.at(last_owner.map_or(backlog.since, |reason| reason.at)))
             }
             _ if !subscribers().filter(is_active).all(is_known) => Some(Cause::StaleMetadata.at(backlog.since)),
             _ => (phase != Some(GroupPhase::Stable)).then_some(Cause::Rebalancing.at(last_owner?.at)),

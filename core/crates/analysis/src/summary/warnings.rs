@@ -1,6 +1,7 @@
 //! States that harm no record yet, but that an operator would ask about.
 
 use super::finding::{Findings, Reason};
+use super::group::Group;
 use super::log::{OFFSET_MAX, ids};
 use super::overdue::{is_overdue, metadata};
 use super::stuck::live_members;
@@ -8,7 +9,7 @@ use super::{Cause, Client, FindingKind, GroupCause, Summarizer};
 use crate::command::{GroupProtocol, RemoteAssignor};
 use crate::groups::GroupPhase;
 use crate::groups::member::Step;
-use crate::ids::{GroupId, PartitionId};
+use crate::ids::{GroupId, Offset, PartitionId};
 use crate::world::{Consumer, PartitionView, Process, World};
 use kafka_lab_model::assignors::Assignor;
 use std::collections::BTreeMap;
@@ -45,6 +46,39 @@ impl Summarizer {
                 self.report_marker_lag(group, findings);
             }
         }
+    }
+
+    /// Notes the records that a group's first position left behind, unless they count as skipped.
+    pub(super) fn report_late_start(&self, group: &Group, findings: &mut Findings) -> Option<()> {
+        let (mut records, mut partitions, mut first) = (0, Vec::new(), None);
+        for (&partition, progress) in &group.progress {
+            let Some((start, reason)) = progress.initial_reset else { continue };
+            let log = self.cluster.log(partition);
+            let earlier = log.entries.range(ids(Offset::ZERO..start.min(progress.first_position().unwrap_or(start))));
+            let unread = earlier.filter(|(id, entry)| {
+                entry.written < progress.subscribed && log.cleanup(id).is_none() && !log.is_aborted(id)
+            });
+            let count = unread.count();
+            if count > 0 {
+                records += count;
+                partitions.push(partition);
+                first.get_or_insert(reason);
+            }
+        }
+        let Reason { cause: Cause::Group(GroupCause::StartedPast { reset, .. }), at } = first? else { return None };
+        let is_told = findings
+            .iter()
+            .flat_map(|it| &it.origins)
+            .any(|origin| origin.cause == Cause::Group(GroupCause::StartedPast { group: group.id, reset }));
+        if !is_told {
+            findings.about_group(
+                FindingKind::Note,
+                group.id,
+                GroupCause::StartedAtEnd { records, reset }.at(at),
+                partitions,
+            );
+        }
+        Some(())
     }
 
     fn report_abandoned_transaction(&self, partition: PartitionView<'_>, findings: &mut Findings) -> Option<()> {

@@ -2,10 +2,10 @@
 
 use std::cmp::Reverse;
 
-use kafka_lab_sim::application::{Backoff, Handler, RetryWait};
+use kafka_lab_sim::application::Backoff;
 
 use super::blockers::on_the_way;
-use super::{Wait, not_running, of_partition, running_leader};
+use super::{Wait, not_running, of_partition, retried_record, running_leader};
 use crate::command::{Acks, Link};
 use crate::ids::{BrokerId, ConsumerIndex, Endpoint, PartitionId, ProducerIndex};
 use crate::queries::{read_source, records_from};
@@ -68,7 +68,8 @@ fn writing(view: PartitionView<'_>, leader: BrokerId, id: ProducerIndex) -> Vec<
     let known = view.leader_known(id.into()).and_then(|known| known.leader);
     let blocked = |broker| on_the_way(view, id.into(), broker).into_iter().map(Wait::Blocked);
     match known.filter(|old| is_deposed(view, leader, *old)) {
-        Some(old) if not_running(view.world, old).is_none() => {
+        // It only waits for the old leader to find out if it can reach that.
+        Some(old) if blocked(old).all(|wait| wait.is_delay()) => {
             std::iter::once(Wait::DeposedLeader(old)).chain(blocked(leader)).collect()
         }
         old => old.into_iter().chain([leader]).flat_map(blocked).collect(),
@@ -92,11 +93,7 @@ fn reading(view: PartitionView<'_>, leader: BrokerId, id: ConsumerIndex) -> Vec<
         let writer = records_from(&broker.log, first).next().and_then(|(batch, _)| batch.names.first());
         waits.push(Wait::OpenTransaction(writer.map(|record| record.producer)));
     }
-    // A handler that sleeps holds up all of its partitions.
-    let handler = consumer.handler();
-    let sleeps = handler.is_some_and(|it| it.pool.is_none() && it.settings.retry_wait == RetryWait::Sleep);
-    let mut retrying = handler.into_iter().flat_map(Handler::retrying);
-    if let Some(Backoff { offset, failed_attempts, .. }) = retrying.find(|it| sleeps || it.partition == view.id) {
+    if let Some(Backoff { offset, failed_attempts, .. }) = retried_record(consumer, view.id) {
         waits.push(Wait::Retrying { offset, failed_attempts });
     }
     if view.place(id).is_some_and(|place| place.paused == Some(PauseReason::Command)) {

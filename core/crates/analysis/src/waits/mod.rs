@@ -1,11 +1,12 @@
 //! What a client is waiting for, followed to its end.
 //!
 //! A [`Wait`] is what the client lacks, such as a leader or a follower's copy. [`Wait::blockers`] goes on to the
-//! processes, links, listeners and fault rules behind it. Both are read from one world, without its history. Captions,
-//! the summary, explanations and a served cluster all ask here.
+//! processes, links, listeners and fault rules behind it. Both are read from one world. [`read_wait`] looks back
+//! along its consumers' timelines. Captions, the summary, explanations and a served cluster all ask here.
 
 mod blockers;
 mod clients;
+mod consumers;
 pub(crate) mod obstacle;
 mod partitions;
 mod quorum;
@@ -19,6 +20,8 @@ pub use blockers::fault_between;
 pub(crate) use blockers::{between, not_running};
 pub use clients::waiting_for;
 pub use clients::{at_coordinator, in_partition, why_absent};
+pub use consumers::{Occupation, ReadWait, Share, Shares, read_wait};
+pub(crate) use consumers::{RESUME_MS, is_rebalancing, retried_record};
 pub use obstacle::{Obstacle, is_lost};
 pub(crate) use partitions::eligible;
 pub use partitions::{of_partition, running_leader};

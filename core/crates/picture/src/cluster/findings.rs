@@ -61,7 +61,15 @@ fn reason(cause: Cause) -> Option<&'static str> {
         Cause::HangingTransaction { .. } => "hanging transaction",
         Cause::TransactionTimeout { .. } | Cause::WorkOutlastsTransaction { .. } => "transaction timed out",
         Cause::TransactionalIdExpired { .. } => "id expired",
-        Cause::BadRecordCrash { .. } | Cause::BadRecordSkipped { .. } | Cause::DeadLettered { .. } => "bad record",
+        Cause::WorkCrashed { failure, .. }
+        | Cause::WorkSkipped { failure, .. }
+        | Cause::DeadLettered { failure, .. } => {
+            if failure == kafka_lab_sim::application::Failure::BadRecord {
+                "bad record"
+            } else {
+                "call failed"
+            }
+        }
         Cause::EvictedBeforeRead { .. } => "cache misses",
         Cause::CallTimedOut { .. } => "call timed out",
         Cause::FatalError(_) | Cause::MemberRejected { .. } => "fatal error",

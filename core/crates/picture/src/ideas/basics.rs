@@ -73,7 +73,7 @@ fn sent_by(context: &Context<'_>, id: ProducerIndex) -> Vec<Parcel> {
     let mut parcels: Vec<Parcel> = Vec::new();
     for (index, event) in context.events().iter().enumerate() {
         let (records, state, note) = match &event.kind {
-            EventKind::Producer(producer, ProducerEvent::RecordAccumulated { record }) if *producer == id => {
+            EventKind::Producer(producer, ProducerEvent::RecordAccumulated { record, .. }) if *producer == id => {
                 let (key, value, state) = (record.key.clone(), record.value.clone(), ParcelState::Waiting);
                 parcels.push(Parcel { record: Some(record.name), key, value, state, note: "waiting".into() });
                 continue;

@@ -192,6 +192,7 @@ impl LiveCluster {
             }
             let next = to.min(now.plus_ms(TREND_INTERVAL_MS - now.0 % TREND_INTERVAL_MS));
             play(&mut self.state.playhead(&mut self.script), next);
+            self.state.fold.summarizer.explain_waits(self.state.run.world());
         }
     }
 

@@ -7,7 +7,14 @@ use kafka_lab_sim::timeline::Run;
 use super::{play, scripts};
 
 /// Their brokers, link or consumer never return, so a higher limit can only postpone the harm.
-const NEVER_RECOVER: [&str; 3] = ["/12-idle-producer-metadata.lab", "/buffer-full.lab", "/retention.lab"];
+const NEVER_RECOVER: [&str; 6] = [
+    "/own-timestamps.lab",
+    "/commit-before.lab",
+    "/retry-topic-deleted.lab",
+    "/12-idle-producer-metadata.lab",
+    "/buffer-full.lab",
+    "/retention.lab",
+];
 
 pub(super) fn try_first_remedy(run: &Run, summary: &Summary, finding: &Finding) -> Option<(Remedy, Outcome)> {
     propose(finding, summary, run.end()).into_iter().find_map(|remedy| {
@@ -18,10 +25,21 @@ pub(super) fn try_first_remedy(run: &Run, summary: &Summary, finding: &Finding) 
     })
 }
 
+fn describe_fix(run: &Run, summary: &Summary, finding: &Finding) -> Option<String> {
+    let (remedy, outcome) = try_first_remedy(run, summary, finding)?;
+    Some(format!("{}. {outcome} {}", remedy.text, outcome.costs(&remedy).join(" ")))
+}
+
 pub(super) fn describe_first_fix(run: &Run) -> Option<String> {
     let summary = Summary::of(run, run.len());
-    let (remedy, outcome) = try_first_remedy(run, &summary, summary.findings.first()?)?;
-    Some(format!("{}. {outcome} {}", remedy.text, outcome.costs(&remedy).join(" ")))
+    describe_fix(run, &summary, summary.findings.first()?)
+}
+
+/// A line for each finding.
+pub(super) fn describe_first_fixes(run: &Run) -> String {
+    let summary = Summary::of(run, run.len());
+    let fixes = summary.findings.iter().map(|finding| describe_fix(run, &summary, finding).unwrap_or("none".into()));
+    fixes.map(|fix| format!("Fix: {fix}\n")).collect()
 }
 
 #[test]
@@ -77,4 +95,29 @@ fn a_replay_reports_what_got_worse() {
         outcome.helps() && outcome.costs(&remedy)[0].starts_with("Got worse: 3 acknowledged records"),
         "{outcome:?}"
     );
+}
+
+/// The outcome of each remedy for the last finding of a script in `scripts/work/`.
+fn outcomes_of_last(name: &str) -> Vec<String> {
+    let run = play(&std::fs::read_to_string(format!("tests/scenarios/scripts/work/{name}.lab")).expect("a script"));
+    let summary = Summary::of(&run, run.len());
+    let finding = summary.findings.last().expect("a finding");
+    let outcome = |remedy: Remedy| {
+        let replay = Trial::new(&remedy.apply(&run.script(), run.end().names()).expect("a change"), &run).finish();
+        let after = Summary::of(&replay, replay.len());
+        format!("{}. {}", remedy.text, Outcome::new(finding, &remedy, [&summary, &after], replay.end().names(), false))
+    };
+    propose(finding, &summary, run.end()).into_iter().map(outcome).collect()
+}
+
+#[test]
+fn a_longer_poll_interval_only_hides_a_hang() {
+    let hidden = "Set max.poll.interval.ms=172800000 on consumer worker. That no longer happens, but the run still ends \
+                  with 11 records stuck.";
+    assert_eq!(outcomes_of_last("evicted")[1], hidden);
+}
+
+#[test]
+fn pauses_that_overlap_are_not_added_up() {
+    assert!(outcomes_of_last("shrinks")[0].ends_with("The harm shrinks from 199 s to 19 s."));
 }

@@ -9,7 +9,7 @@
 //! - `# unsaid: TEXT` isn't in the summary.
 //! - `# fix: TEXT` is in the first finding's first remedy, followed by its outcome and costs. It ends a script.
 //!
-//! `SCENARIO=text` plays only the files with that text in their path, and prints their stories.
+//! `SCENARIO=text` plays only the files with that text in their path, and prints their stories, summaries and fixes.
 
 mod account;
 mod blame;
@@ -30,6 +30,7 @@ mod second_count;
 mod signals;
 mod summary;
 mod version_4;
+mod work;
 
 use kafka_lab_analysis::goal::{Goal, Sight};
 use kafka_lab_analysis::summary::{Summarizer, Summary};
@@ -137,6 +138,7 @@ fn every_script_meets_its_expectations() {
         let run = play(&script);
         if !filter.is_empty() {
             println!("{path}\n{}", story_until(&run, run.len()));
+            println!("{}{}", describe_summary(&run, &Summary::of(&run, run.len())), blame::describe_first_fixes(&run));
         }
         assert!(
             ["# goal: ", "# story: ", "# findings: "].iter().any(|marker| script.contains(marker)),

@@ -4,7 +4,7 @@
 
 use std::ops::Range;
 
-use kafka_lab_analysis::summary::{Anomaly, Awaited, Cause, Fault, Finding, GroupCause, Setting, Summary};
+use kafka_lab_analysis::summary::{Anomaly, Awaited, Cause, Fault, Finding, GroupCause, Setting, Summary, WorkCause};
 use kafka_lab_analysis::words::{describe_summary, story};
 use kafka_lab_model::settings::SETTINGS;
 use kafka_lab_sim::application::HandlerEvent;
@@ -112,6 +112,7 @@ fn shows(cause: Cause, kind: &EventKind, text: &str) -> bool {
             StoppedBeforeCommit { consumer, .. } | StoppedMidPoll { consumer } | AwaitedSession { consumer, .. },
             EventKind::Process(ProcessEvent::Crashed { at, .. }),
         ) => *at == consumer.into(),
+        (AwaitedSession { consumer, .. }, EventKind::Process(ProcessEvent::Froze { at })) => *at == consumer.into(),
         (Group(GroupCause::NeverCommitted { consumer, .. }), EventKind::Consumer(own, ConsumerEvent::Closed)) => {
             consumer == *own
         }
@@ -153,7 +154,13 @@ fn shows(cause: Cause, kind: &EventKind, text: &str) -> bool {
             matches!(**event, HandlerEvent::Configured(_))
         }
         (DeadLettered { .. }, _) => text.contains("dead-letter"),
-        (AwaitedRetries { .. } | BadRecordRetried { .. }, _) => text.contains("will try again"),
+        (AwaitedRetries { .. } | WorkRetried { .. }, _) => text.contains("will try again"),
+        (Work(WorkCause::SlowRecord { consumer, .. }), EventKind::Consumer(own, event)) => {
+            consumer == *own && matches!(event, ConsumerEvent::RecordsRead { .. } | ConsumerEvent::Handler(_))
+        }
+        (Group(GroupCause::StartedAtEnd { .. }), EventKind::Consumer(_, ConsumerEvent::PartitionAssigned { .. })) => {
+            true
+        }
         (
             InsertedAgain { .. } | OutputRepeated { .. },
             EventKind::Process(ProcessEvent::Crashed { .. })

@@ -119,7 +119,7 @@ impl SecondCount {
             EventKind::Producer(_, ProducerEvent::SendBlocked(blocked)) if partition.topic.is_internal() => {
                 _ = self.internal.insert(blocked.record)
             }
-            EventKind::Producer(producer, ProducerEvent::RecordAccumulated { record }) => {
+            EventKind::Producer(producer, ProducerEvent::RecordAccumulated { record, .. }) => {
                 _ = self.accepted.insert(record.name, self.world.producers[producer].settings)
             }
             EventKind::Producer(_, ProducerEvent::Acknowledged { records, .. }) => {

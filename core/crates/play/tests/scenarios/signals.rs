@@ -118,7 +118,10 @@ impl Dashboard {
 fn check(script: &str, run: &Run, summary: &Summary) -> Vec<Signal> {
     let (dashboard, end) = (Dashboard::of(run), run.end());
     let context = format!("{script}\n{}", describe_summary(run, summary));
-    let count = |signal| summary.signals.iter().find(|(of, _)| *of == signal).expect("a row").1;
+    let count = |signal| -> usize {
+        let rows = summary.signals.iter().chain(&summary.internal_signals);
+        rows.filter(|(of, _)| *of == signal).map(|(_, count)| count).sum()
+    };
     let exact = [Signal::OfflinePartitions, Signal::UnderReplicatedPartitions, Signal::IsrShrinks].map(count);
     assert_eq!(exact, [dashboard.offline.len(), dashboard.under_replicated.len(), dashboard.shrinks], "{context}");
     let rebalances = dashboard.generations.values().map(|all| all.len().saturating_sub(1)).max().unwrap_or(0);

@@ -2,7 +2,7 @@
 
 use super::play;
 use kafka_lab_analysis::goal::{Quantity, Sight};
-use kafka_lab_analysis::summary::{Cause, FindingKind, Summarizer, Summary};
+use kafka_lab_analysis::summary::{Cause, FindingKind, GroupCause, Summarizer, Summary};
 use kafka_lab_analysis::words::{Passage, describe_limit, describe_summary, folded_story};
 use kafka_lab_model::ids::RecordId;
 use kafka_lab_model::random::{Purpose, draw};
@@ -50,7 +50,12 @@ fn healthy_runs_have_no_findings_at_any_moment() {
         let script = random_script(seed, set_up, &choices, "send p1 value=last");
         let (run, mut summarizer) = (play(&script), Summarizer::default());
         for moment in (0..run.len()).step_by(53).chain([run.len()]) {
-            assert_eq!(summarizer.seek(&run, moment).findings, [], "at {moment} of\n{script}");
+            let mut findings = summarizer.seek(&run, moment).findings;
+            // Each late consumer is told what it has missed.
+            findings.retain(|it| {
+                !matches!(it.cause, Cause::Group(GroupCause::StartedAtEnd { .. })) || !script.contains("late")
+            });
+            assert_eq!(findings, [], "at {moment} of\n{script}");
         }
         assert!(summarizer.counts().read > 0, "{script}");
     }

@@ -102,6 +102,12 @@ impl HandlerSettings {
         self.other_topics.iter().copied().chain(self.operator.second_input())
     }
 
+    /// Whether it can spend a backoff with its partition paused. A store would have to be restored after the seek.
+    #[must_use]
+    pub fn can_pause(&self) -> bool {
+        self.pool.is_none() && self.join_topic().is_none() && !self.operator.has_changelog()
+    }
+
     /// The wait after a record's attempt with this number has failed.
     #[must_use]
     pub fn backoff_ms(&self, failed_attempts: u32) -> u32 {

@@ -34,6 +34,11 @@ impl<T> TimeSpan<T> {
     pub fn ms(&self) -> i64 {
         self.time.end.0 - self.time.start.0
     }
+
+    /// The same time with another value.
+    pub fn map<U>(&self, value: U) -> TimeSpan<U> {
+        TimeSpan { time: self.time.clone(), since: self.since, event: self.event, value }
+    }
 }
 
 impl<T> Default for SpanList<T> {

@@ -26,7 +26,8 @@ pub enum ProducerEvent {
         transacting: Arc<Transacting>,
     },
     /// `send()` put a record into the open batch; no broker has it yet.
-    RecordAccumulated { record: PendingSend },
+    /// If it `is_spread`, it has no key and names no partition, so the producer has chosen one.
+    RecordAccumulated { record: PendingSend, is_spread: bool },
     /// A record without a key went to the partition that its producer sticks to. From here on it sticks to this one.
     StuckTo { sticky: Sticky },
     /// `flush()`: the open batch need not linger.
@@ -75,7 +76,7 @@ pub enum ProducerEvent {
 impl ProducerEvent {
     pub(super) fn subjects(&self, producer: ProducerIndex) -> Vec<Subject> {
         let records = match self {
-            Self::RecordAccumulated { record } => vec![record.name],
+            Self::RecordAccumulated { record, .. } => vec![record.name],
             Self::SendBlocked(blocked) => vec![blocked.record],
             Self::BatchSplit(parts) => parts.iter().flat_map(|part| part.names.iter().copied()).collect(),
             Self::SendWillBeRetried { again, .. } => again.batch.names.to_vec(),

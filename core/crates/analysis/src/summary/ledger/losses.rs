@@ -118,7 +118,7 @@ impl Loss {
             Cause::UncleanElection { .. } => "unclean_election",
             Cause::CommittedTooEarly { .. } => "committed_too_early",
             Cause::PowerLoss { .. } => "power_loss",
-            Cause::ReplicaErased { .. } => "replica_erased",
+            Cause::ReplicaErased { .. } | Cause::AllReplicasErased { .. } => "replica_erased",
             Cause::Truncated { .. } => "truncated",
             Cause::MistakenForDuplicate => "mistaken_for_duplicate",
             Cause::CustomRule(_) => "custom_rule",

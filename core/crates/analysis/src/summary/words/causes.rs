@@ -1,11 +1,12 @@
 //! The explanation of each cause in a summary.
 
-use kafka_lab_sim::application::Store;
+use kafka_lab_sim::application::{Failure, Store};
 
+use super::work_causes::describe_failure;
 use crate::command::Link;
 use crate::narration::waits::broker_list;
 use crate::narration::{count, counted, duration, endpoint_name, sentence_case, size};
-use crate::summary::{Awaited, Cause, Fault, Origin, StreamCause};
+use crate::summary::{Awaited, Cause, Client, Fault, Origin, StreamCause};
 use crate::transactions::TransactionError;
 use crate::world::NoOffset;
 
@@ -86,7 +87,7 @@ pub fn explain(cause: Cause) -> String {
             .into(),
 
         PollIntervalExceeded { interval_ms, .. } | PollIntervalTooShort { interval_ms } => format!(
-            "A member went more than {} between polls, so it lost its partitions and couldn't commit its work.",
+            "A member went more than {} between polls, so it lost its partitions before its next commit.",
             duration(interval_ms.into())
         ),
         StoppedBeforeCommit { consumer, .. } => format!("Consumer {consumer} stopped before its work was committed."),
@@ -135,7 +136,6 @@ pub fn explain(cause: Cause) -> String {
         OwnerGone { consumer, .. } => {
             format!("Consumer {consumer} stopped, and the group hasn't reassigned its partitions yet.")
         }
-        SlowRebalance { .. } => "A rebalance has revoked the partition, and is still waiting for a member.".into(),
         NoPosition(NoOffset::NeverCommitted) => "It has no committed offset, and no reset policy.".into(),
         NoPosition(_) => "Its position is no longer in the log, and it has no reset policy.".into(),
         OpenTransaction { .. } => "An open transaction is holding back the last stable offset.".into(),
@@ -248,14 +248,38 @@ pub fn explain(cause: Cause) -> String {
         ChangeCompacted => {
             "Its table adds records up, and is wrong because compaction removed one before it was read.".into()
         }
-        BadRecordRetried { consumer } => {
-            format!("Consumer {consumer} keeps retrying a record that always fails, and the others wait behind it.")
+        WorkRetried { consumer, failure: Failure::BadRecord } => {
+            format!("Consumer {consumer} keeps retrying a record that always fails.")
         }
-        BadRecordCrash { consumer } => format!(
-            "A record that always fails crashed consumer {consumer}. Whoever resumes there will get that record again."
+        WorkRetried { consumer, failure } => {
+            format!("Consumer {consumer} keeps retrying it. {}", describe_failure(failure))
+        }
+        WorkCrashed { consumer, failure, is_committed } => format!(
+            "{} {}",
+            match failure {
+                Failure::BadRecord => format!("A record that always fails crashed consumer {consumer}."),
+                _ => format!("A failed call crashed consumer {consumer}. {}", describe_failure(failure)),
+            },
+            match is_committed {
+                true => "Its offset was already committed, so nobody will get that record again.",
+                false => "Whoever resumes there will get that record again.",
+            }
         ),
-        BadRecordSkipped { consumer } => format!("Consumer {consumer} drops a record that keeps failing."),
-        DeadLettered { topic } => format!("A record that keeps failing went to the dead-letter topic {topic}."),
+        WorkSkipped { consumer, failure: Failure::BadRecord } => {
+            format!("Consumer {consumer} drops a record that always fails.")
+        }
+        WorkSkipped { consumer, failure } => {
+            format!("Consumer {consumer} drops a record whose call has failed. {}", describe_failure(failure))
+        }
+        DeadLettered { topic, failure: Failure::BadRecord } => {
+            format!("A record that always fails went to the dead-letter topic {topic}.")
+        }
+        DeadLettered { topic, failure } => {
+            format!(
+                "A record whose call had failed went to the dead-letter topic {topic}. {}",
+                describe_failure(failure)
+            )
+        }
         OutputFailed { consumer } => format!("Consumer {consumer} exited, because it couldn't write its output."),
         AwaitingOutput { consumer } => format!("Consumer {consumer} is waiting for its producer."),
         OutputMissing { consumer } => format!("Consumer {consumer}'s output isn't in its topic."),
@@ -384,10 +408,9 @@ pub fn explain(cause: Cause) -> String {
         ),
         CommitsFirst { .. } => "Its handler commits as soon as a poll returns.".into(),
         CommitsWithoutOutput { .. } => "It relies on auto-commit, which doesn't wait for the output.".into(),
-        RetriesOutlastPoll { consumer, interval_ms, backoff_ms, .. } => format!(
-            "Consumer {consumer}'s work and its retry backoff of {} together took longer than max.poll.interval.ms \
+        RetriesOutlastPoll { consumer, interval_ms, .. } => format!(
+            "Consumer {consumer}'s work and its waits between retries together took longer than max.poll.interval.ms \
              ({}), so it lost its partitions before it could commit.",
-            duration(backoff_ms.into()),
             duration(interval_ms.into())
         ),
         DelayOutlastsPoll { consumer, interval_ms, delay_ms } => format!(
@@ -429,7 +452,7 @@ pub fn explain(cause: Cause) -> String {
             if reads_other_topic { ", which is in the same group but reads another topic," } else { "" }
         ),
         AwaitedPoll { consumer, .. } => {
-            format!("A rebalance only ended once consumer {consumer} had finished its poll.")
+            format!("A rebalance can only end once consumer {consumer} has finished its poll.")
         }
         AwaitedTransaction { timeout_ms } => format!(
             "An open transaction held back the last stable offset{}.",
@@ -447,7 +470,22 @@ pub fn explain(cause: Cause) -> String {
             "The partition was new, and the group only noticed it {} later, when it refreshed its metadata.",
             duration(unnoticed_ms)
         ),
-        AwaitedRetries { consumer, .. } => format!("Consumer {consumer} was retrying one record."),
+        AwaitedRetries { consumer, failure, .. } => {
+            format!("Consumer {consumer} was retrying a record. {}", describe_failure(failure))
+        }
+        CompactedAway => "Compaction kept only a later record with the same key.".into(),
+        TopicNotCreated(topic) => format!("Topic {topic} doesn't exist, and automatic creation is off."),
+        ReplicaOnRemovedBroker { broker, partition } => {
+            format!("Broker {broker} was removed without being drained, so {partition} still has a replica there.")
+        }
+        AllReplicasErased { replicas } => {
+            format!("All {replicas} replicas were erased, so no setting could have kept a copy.")
+        }
+        SharedDatabase { database, other } => format!(
+            "{} writes the same records to database {database}, and each group inserts its own row.",
+            sentence_case(super::client_name(Client::Group(other)))
+        ),
+        Work(cause) => super::work_causes::explain(cause),
         WasOffline { partition, replicas } => {
             format!("With {}, {partition} had no leader.", count(replicas, "replica"))
         }

@@ -22,6 +22,10 @@ pub(super) fn explain(cause: GroupCause) -> String {
             "{} had no committed offset, so it started past those records.",
             sentence_case(client_name(Client::Group(group)))
         ),
+        StartedAtEnd { records, reset } => format!(
+            "It had no committed offset, so auto.offset.reset={reset} started it after {} that it will never read.",
+            count(records, "earlier record")
+        ),
         CommitLag { lag } => format!(
             "It has processed {} that its commits don't cover. That shows as lag, and a restart would repeat the work.",
             count(lag, "record")

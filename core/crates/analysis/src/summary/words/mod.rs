@@ -4,12 +4,14 @@ pub(crate) mod causes;
 mod group_causes;
 mod signals;
 mod stream_causes;
+mod work_causes;
 
 use crate::ids::{GroupId, Names};
 use crate::narration::partitions::partition_list;
 use crate::narration::{count, counted, duration, endpoint_name, sentence_case, story, with_partitions};
 use crate::summary::{
-    Account, Cause, Client, Counts, Culprit, Finding, FindingKind, GroupCause, OperatorCounts, Summary,
+    Account, Cause, Client, Counts, Culprit, Finding, FindingKind, GroupCause, OperatorCounts, SetAsideCounts,
+    ShareCounts, Summary, WorkCause,
 };
 use crate::timeline::Run;
 use causes::{explain, explain_origins};
@@ -68,7 +70,16 @@ pub fn describe_summary(run: &Run, summary: &Summary) -> String {
 #[must_use]
 pub fn describe_signals(summary: &Summary) -> Vec<(&'static str, String)> {
     let row = |&(signal, times): &(_, usize)| {
-        (signals::label(signal), if times == 0 { "none".into() } else { counted(times as u64) })
+        let internal = summary.internal_signals.iter().find(|(of, times)| *of == signal && *times > 0);
+        let text = match (times, internal) {
+            (0, None) => "none".into(),
+            (_, None) => counted(times as u64),
+            (0, Some((_, internal))) => format!("none, apart from {} in internal topics", counted(*internal as u64)),
+            (_, Some((_, internal))) => {
+                format!("{}, and {} in internal topics", counted(times as u64), counted(*internal as u64))
+            }
+        };
+        (signals::label(signal), text)
     };
     summary.signals.iter().map(row).collect()
 }
@@ -122,8 +133,10 @@ pub fn describe_account(account: &Account, names: &Names) -> Vec<String> {
         line(client_name(Client::Producer(*id)) + &attempts, &states)
     });
     let groups = account.groups.iter().map(|(id, it)| {
+        let set_aside = account.set_aside.iter().find(|(group, _)| group == id).map_or(0, |(_, counts)| counts.total());
         let states = [
-            (it.processed, "processed"),
+            (it.processed.saturating_sub(set_aside), "processed"),
+            (set_aside, "set aside"),
             (it.in_progress, "in progress"),
             (it.waiting, "waiting"),
             (it.exempt, "not due to be read"),
@@ -142,18 +155,14 @@ pub fn describe_account(account: &Account, names: &Names) -> Vec<String> {
             &[(it.rows, rows), (it.duplicates, "duplicated"), (it.outbox, "in its outbox")],
         )
     });
-    let shares = account.shares.iter().map(|(name, it)| {
-        let states = [
-            (it.accepted, "accepted"),
-            (it.locked, "locked"),
-            (it.waiting, "waiting"),
-            (it.exempt, "not due to be read"),
-            (it.rejected, "rejected"),
-            (it.at_limit, "given up at the delivery limit"),
-            (it.deleted, "deleted first"),
-            (it.redelivered, if it.redelivered == 1 { "redelivery" } else { "redeliveries" }),
-        ];
-        line(format!("share group {name}"), &states)
+    let shares = account.shares.iter().map(|(name, counts)| line(format!("share group {name}"), &share_states(counts)));
+    // A topic's own line counts its dead letters.
+    let set_aside = account.set_aside.iter().filter(|(_, it)| it.dead_lettered < it.total()).map(|(id, counts)| {
+        line(format!("the records that {} set aside", client_name(Client::Group(*id))), &set_aside_states(counts))
+    });
+    let services = account.services.iter().map(|(name, it)| {
+        let records = if it.records == 1 { "record served" } else { "records served" };
+        line(format!("service {name}"), &[(it.records, records), (it.duplicates, "more than once")])
     });
     let tiers = account.tiers.iter().map(|(topic, it)| {
         let states =
@@ -171,7 +180,39 @@ pub fn describe_account(account: &Account, names: &Names) -> Vec<String> {
         Some(names.resolve(format!("Producer {id}'s batches: {after} bytes with {}, {before} without.", codec.name())))
     });
     let clients = producers.chain(compression).chain(groups).chain(operators).chain(shares);
-    clients.chain(letters).chain(databases).chain(tiers).flatten().chain(zones).collect()
+    clients
+        .chain(set_aside)
+        .chain(letters)
+        .chain(services)
+        .chain(databases)
+        .chain(tiers)
+        .flatten()
+        .chain(zones)
+        .collect()
+}
+
+fn share_states(counts: &ShareCounts) -> [(usize, &'static str); 8] {
+    [
+        (counts.accepted, "accepted"),
+        (counts.locked, "locked"),
+        (counts.waiting, "waiting"),
+        (counts.exempt, "not due to be read"),
+        (counts.rejected, "rejected"),
+        (counts.at_limit, "given up at the delivery limit"),
+        (counts.deleted, "deleted first"),
+        (counts.redelivered, if counts.redelivered == 1 { "redelivery" } else { "redeliveries" }),
+    ]
+}
+
+fn set_aside_states(counts: &SetAsideCounts) -> [(usize, &'static str); 6] {
+    [
+        (counts.processed, "processed later"),
+        (counts.waiting, "waiting for a retry"),
+        (counts.unread, "in a retry topic that nobody reads"),
+        (counts.dead_lettered, "dead-lettered"),
+        (counts.skipped, "skipped"),
+        (counts.deleted, "deleted unread"),
+    ]
 }
 
 fn operator_states(counts: &OperatorCounts) -> [(usize, &'static str); 8] {
@@ -260,6 +301,22 @@ fn headline(client: String, finding: &Finding) -> (&'static str, String) {
         ),
         _ if let Cause::Circling { .. } = finding.cause => {
             ("Stuck", format!("{records} from {place} {is} going round in circles."))
+        }
+        _ if let Cause::SharedDatabase { database, .. } = finding.cause => {
+            ("Duplicated", format!("{subject} gave database {database} a second row for {records} in {place}."))
+        }
+        _ if let Cause::Work(WorkCause::CalledAgain { service, .. }) = finding.cause => (
+            "Duplicated",
+            format!("{subject} had service {service} do the work for {records} in {place} more than once."),
+        ),
+        FindingKind::Stuck
+            if finding.records > 0
+                && matches!(
+                    finding.cause,
+                    Cause::Work(WorkCause::SlowRecord { .. } | WorkCause::RetryTopicUnread { .. })
+                ) =>
+        {
+            ("Stuck", format!("{subject} hasn't processed {records} in {place}."))
         }
         FindingKind::Lost => {
             let records = count(finding.records, "acknowledged record");

@@ -146,7 +146,7 @@ impl Trace {
     fn writing(&mut self, partition: PartitionId, kind: &EventKind) -> Option<Beat> {
         let writer = |cast: &Cast, id| cast.producers.get(id).map(|node| cast.actor(*node));
         match kind {
-            EventKind::Producer(producer, ProducerEvent::RecordAccumulated { record }) => {
+            EventKind::Producer(producer, ProducerEvent::RecordAccumulated { record, .. }) => {
                 let chip = self.register(record.name, &record.key, record.value.as_deref())?;
                 let what = match chip.mark {
                     Mark::Bad => ", which nobody can parse",

@@ -134,7 +134,9 @@ fn only(offset: Offset) -> Range<Offset> {
 
 /// The record that this event hands to a producer.
 fn sent(event: &Event) -> Option<(ProducerIndex, Parcel)> {
-    let EventKind::Producer(producer, ProducerEvent::RecordAccumulated { record }) = &event.kind else { return None };
+    let EventKind::Producer(producer, ProducerEvent::RecordAccumulated { record, .. }) = &event.kind else {
+        return None;
+    };
     let PendingSend { name, key, value, .. } = record.clone();
     Some((*producer, Parcel { record: Some(name), key, value, ..Parcel::default() }))
 }

@@ -1,14 +1,11 @@
 //! The summary's findings, short enough for a caption.
 
 use super::Writer;
-use crate::command::Command;
-use crate::event::{EventKind, GroupEvent};
 use crate::ids::{ConsumerIndex, Endpoint, GroupId, PartitionId};
 use crate::narration::duration;
 use crate::narration::partitions::partition_list;
-use crate::outcome::effects::partition_of;
 use crate::outcome::{Change, Outcome, family};
-use crate::summary::{Cause, Client, Fault, Finding, FindingKind};
+use crate::summary::{Cause, Client, Fault, Finding, FindingKind, WorkCause};
 use crate::words::{endpoint_name, explain_cause, finding_headline, sentence_case};
 use crate::world::{ErrorCode, Process, World};
 
@@ -83,8 +80,11 @@ impl Writer<'_> {
 
     fn cause(&self, finding: &Finding) -> String {
         match finding.cause {
-            Cause::CommittedBeforeProcessing { consumer } if self.has_committed_on_close(consumer, finding) => {
-                format!("As it closed, consumer {consumer} committed all that it had polled, even unfinished work.")
+            Cause::CommittedBeforeProcessing { .. }
+                if let Some(close @ Cause::Work(WorkCause::CommittedOnClose { .. })) =
+                    finding.origins.first().map(|it| it.cause) =>
+            {
+                explain_cause(close)
             }
             Cause::KeyMoved => format!(
                 "Keys have moved to {} since partitions were added, so a key's new records can be read before its \
@@ -93,27 +93,6 @@ impl Writer<'_> {
             ),
             cause => explain_cause(cause),
         }
-    }
-
-    /// Whether a consumer's last close moved its committed offset in one of a finding's partitions.
-    fn has_committed_on_close(&self, consumer: ConsumerIndex, finding: &Finding) -> bool {
-        let close = Command::Close { consumer };
-        let Some(close) = self.run.executed().iter().rfind(|executed| executed.line.command == close) else {
-            return false;
-        };
-        let before = self.run.world_at(close.from);
-        let is_start =
-            |kind: &EventKind| matches!(kind, EventKind::Commanded(Command::Start { at }) if *at == consumer.into());
-        let mut closing = self.run.events()[close.from..].iter().take_while(|event| !is_start(&event.kind));
-        finding.tick >= before.tick
-            && closing.any(|event| match event.kind {
-                EventKind::Group(GroupEvent::OffsetCommitted { offset, sender, .. }) => {
-                    sender == Some(consumer.into())
-                        && finding.partitions.contains(&partition_of(event))
-                        && before.partition(partition_of(event)).committed(consumer) < Some(offset)
-                }
-                _ => false,
-            })
     }
 
     /// How many of the client's records had come to the same harm before.
@@ -213,7 +192,7 @@ fn skipper(finding: &Finding) -> Option<ConsumerIndex> {
         | Cause::AbortedWithoutRewind { consumer }
         | Cause::CommittedOutsideTransaction { consumer, .. }
         | Cause::OutputMissing { consumer }
-        | Cause::BadRecordSkipped { consumer }
+        | Cause::WorkSkipped { consumer, .. }
             if finding.kind == FindingKind::Skipped =>
         {
             Some(consumer)

@@ -34,7 +34,7 @@ impl World {
             ProducerEvent::ProducerTurned { transacting, .. } => {
                 self.at_producer(producer, |it| it.set_transacting(transacting, now));
             }
-            ProducerEvent::RecordAccumulated { record } => self.accumulate(partition, producer, record),
+            ProducerEvent::RecordAccumulated { record, .. } => self.accumulate(partition, producer, record),
             ProducerEvent::StuckTo { sticky } => {
                 self.at_producer(producer, |it| _ = it.sticky.insert(partition.topic, *sticky));
             }

@@ -75,7 +75,11 @@ impl World {
         let mut all = Vec::new();
         for (member, timeline) in self.timelines() {
             let turns = timeline.turns.entries(Tick::ZERO..self.tick).filter(|it| it.value.0 == GroupId::Named(group));
-            all.extend(turns.map(|turn| (turn.since, member, turn.value.1)));
+            for turn in turns {
+                // A restart only counts as a start.
+                all.pop_if(|(at, earlier, _)| (*at, *earlier) == (turn.since, member));
+                all.push((turn.since, member, turn.value.1));
+            }
         }
         all.sort_by_key(|(at, ..)| *at);
         all.into_iter()

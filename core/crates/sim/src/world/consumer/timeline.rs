@@ -107,8 +107,10 @@ impl Recorder<'_> {
 
     fn record_turn(&mut self, turn: Turn) {
         let (now, id, timeline) = (self.event.tick, self.event.id, &mut *self.timeline);
-        timeline.turns.truncate(now);
-        timeline.turns.push(now, id, (self.consumer.group(), turn));
+        // A consumer without a group is added once for each partition.
+        if timeline.turns.last() != Some(&(self.consumer.group(), turn)) {
+            timeline.turns.push(now, id, (self.consumer.group(), turn));
+        }
         if turn == Turn::Freezes {
             let planned = timeline.poll_loop.spans(now..Tick(i64::MAX - 1));
             let work = planned.filter(|span| matches!(span.value, ConsumerActivity::Working(_)));

@@ -17,8 +17,14 @@ impl Controller {
 }
 
 impl World {
+    /// `auto.create.topics.enable`, in a script version that has it.
+    #[must_use]
+    pub fn auto_creates_topics(&self) -> bool {
+        self.topic.config.auto_creates_topics
+    }
+
     pub(in crate::world) fn can_auto_create_topics(&self, broker: BrokerId) -> bool {
-        self.topic.config.auto_creates_topics && self.reachable_controller(broker).is_some()
+        self.auto_creates_topics() && self.reachable_controller(broker).is_some()
     }
 
     /// A new topic's settings, on top of the cluster's defaults.

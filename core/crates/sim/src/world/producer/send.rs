@@ -88,7 +88,10 @@ impl Acting<'_> {
         }
         let bytes_before = open.map_or(0, |open| open.size_bytes);
         self.on(partition, |acting| {
-            acting.emit_then(EventKind::Producer(id, ProducerEvent::RecordAccumulated { record: send }));
+            acting.emit_then(EventKind::Producer(
+                id,
+                ProducerEvent::RecordAccumulated { record: send, is_spread: sticky.is_some() },
+            ));
             acting.add_to_transaction(id, partition);
             if let Some(sticky) = sticky {
                 acting.update_sticky(id, partitions, sticky, bytes_before);
