@@ -9,8 +9,8 @@ const LAYERS: [(&str, &str); 12] = [
     ("model", "ids pairs random text settings java format bytes index rules assignors seam records files log"),
     (
         "sim",
-        "fingerprint batch transactions client host application command groups state consumer_timeline features event world \
-         timeline examples gateway sample soak pipeline deployment",
+        "fingerprint batch transactions client host application command groups state consumer_timeline features \
+         event world timeline examples gateway sample soak pipeline deployment",
     ),
     (
         "analysis",

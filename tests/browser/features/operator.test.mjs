@@ -91,7 +91,9 @@ test("transactions and compaction are run from the menus, and drawn", async () =
     await select(page, "producer checkout", call, "+10 s");
   }
   assert.match(await text(page, ".cluster-caption"), /An open transaction holds consumer billing-\d at/);
-  for (const mark of ["open", "aborted", "marker-sign"]) assert.ok(await page.locator(`.cv-${mark}`).count(), mark);
+  for (const mark of ["record-open", "aborted-strike", "marker-diamond"]) {
+    assert.ok(await page.locator(`.${mark}`).count(), mark);
+  }
   await select(page, "producer checkout", "Commit");
   await select(page, "partition orders-0", "Compact", "+ Producer", "orders", "+10 s", "+10 s");
   assert.ok(await page.locator(".cv-removed").count());

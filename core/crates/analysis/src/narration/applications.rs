@@ -206,9 +206,7 @@ pub(super) fn refusal(refusal: ApplicationRefusal) -> String {
             format!("no handler calls a service named {name}; add `service={name}` to a `process` line first")
         }
         ApplicationRefusal::ShareCannotPause(id) => {
-            format!(
-                "share consumer {id} has no partitions of its own, so it can't pause or have `workers`; add members instead"
-            )
+            format!("share consumer {id} owns no partitions, so it can't pause or have `workers`; add members instead")
         }
         ApplicationRefusal::TransactionalWorkers(id) => {
             format!(

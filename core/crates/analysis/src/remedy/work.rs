@@ -116,7 +116,7 @@ impl Case<'_> {
         )
     }
 
-    /// Gives one of the two topics a group of its own: the one that the handlers only read besides their consumers' own.
+    /// Gives one of the two topics a group of its own: the one that is among the handlers' `other.topics`.
     fn separate_topics(self, heavy: TopicName, starved: TopicName) -> Option<Remedy> {
         let others = &self.handler()?.other_topics;
         let moved = [heavy, starved].into_iter().find(|topic| others.contains(topic))?;

@@ -209,7 +209,7 @@ impl Summarizer {
         let (partition, reader) = (partition_of(event), self.consumers.applications.get(&id)?);
         let progress = self.consumers.groups.get(&reader.group())?.progress.get(&partition)?;
         let is_long = |since: &Tick| since.plus_ms(GRACE_MS) <= event.tick;
-        // A consumer that is busy is only lagging, unless one record has kept it. A handler reports its own such record.
+        // A consumer that is busy is only lagging, unless one record has kept it. `work_resumed` has a handler's.
         let was_kept = reader.last_slow_done.is_some_and(|done| done > progress.advanced.tick);
         let worked_until = if was_kept && reader.handler.is_none() { Tick::ZERO } else { progress.worked_until };
         let since = Some(progress.advanced.tick.max(worked_until)).filter(is_long)?;

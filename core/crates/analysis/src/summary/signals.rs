@@ -206,7 +206,7 @@ impl Summarizer {
         Some(())
     }
 
-    /// Comes last, so that it can leave out a note that another finding has told. The internal topics' counts are second.
+    /// Comes last, so that it can leave out a note that another finding has told. Internal topics' counts are second.
     pub(super) fn report_signals(&self, world: &World, findings: &mut Findings) -> [Vec<(Signal, usize)>; 2] {
         let (offline, thin) = (self.offline_spells(world), self.under_replicated_spells(world));
         self.report_spells(world, [&offline, &thin], findings);

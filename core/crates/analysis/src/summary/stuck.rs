@@ -163,7 +163,8 @@ impl Summarizer {
     fn report_held_rebalance(&self, world: &World, group: &Group, backlog: &Backlog, findings: &mut Findings) -> bool {
         let window = world.tick.plus_ms(-GRACE_MS)..world.tick;
         let ReadWait::Rebalance(share) = read_wait(world, group.id, backlog.partition, &window) else { return false };
-        let is_rebalancing = matches!(group.id, GroupId::Named(id) if world.group_state(id).is_some_and(|(phase, _)| phase == GroupPhase::PreparingRebalance));
+        let GroupId::Named(id) = group.id else { return false };
+        let is_rebalancing = matches!(world.group_state(id), Some((GroupPhase::PreparingRebalance, _)));
         if share.occupation == Occupation::Silence || !is_rebalancing || !is_overdue(world, backlog.since) {
             return false;
         }

@@ -112,8 +112,8 @@ fn outcomes_of_last(name: &str) -> Vec<String> {
 
 #[test]
 fn a_longer_poll_interval_only_hides_a_hang() {
-    let hidden = "Set max.poll.interval.ms=172800000 on consumer worker. That no longer happens, but the run still ends \
-                  with 11 records stuck.";
+    let hidden = "Set max.poll.interval.ms=172800000 on consumer worker. That no longer happens, but the run still \
+                  ends with 11 records stuck.";
     assert_eq!(outcomes_of_last("evicted")[1], hidden);
 }
 

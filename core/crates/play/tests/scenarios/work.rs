@@ -29,8 +29,9 @@ const RETRIER: &str = "{|consumer r group.id=retries topic=later auto.offset.res
     process r producer=r-out database=books write=upsert service=cards fail.on=bad delay.ms=5s dead.letter.topic=dead}";
 
 const TROUBLE: &str = "{send shop topic=orders partition=0 value=huge|send shop topic=orders partition=0 value=bad|\
-    service cards down ms=22s|service cards down ms=40s|service cards no-reply ms=3s|crash b|freeze b; wait 25s; thaw b|\
-    pause a; wait 20s; resume a|restart a|close b; wait 3s; start b|cut a-1; cut a-2; cut a-3; wait 20s; heal a-1; heal a-2; heal a-3}";
+    service cards down ms=22s|service cards down ms=40s|service cards no-reply ms=3s|crash b|\
+    freeze b; wait 25s; thaw b|pause a; wait 20s; resume a|restart a|close b; wait 3s; start b|\
+    cut a-1; cut a-2; cut a-3; wait 20s; heal a-1; heal a-2; heal a-3}";
 
 fn script(seed: u64) -> String {
     let (consumer, handler) = (choose(CONSUMER, 10 * seed), choose(HANDLER, 10 * seed + 1));
@@ -122,7 +123,8 @@ fn check_waits(script: &str, summary: &Summary) -> Result<usize, String> {
         }
         let run = play(&changed);
         for other in Summary::of(&run, run.len()).findings {
-            let is_as_long = matches!(other.cause, Cause::ReadsPaused { partition: same, ms: after } if same == partition && after >= ms);
+            let Cause::ReadsPaused { partition: same, ms: after } = other.cause else { continue };
+            let is_as_long = same == partition && after >= ms;
             // Another cause may be enough by itself.
             if is_as_long && other.origins.last().is_some_and(|it| it.cause == root.cause) {
                 return Err(format!("{:?} doesn't prolong the wait of {ms} ms", root.cause));
