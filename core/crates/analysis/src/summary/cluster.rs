@@ -95,6 +95,12 @@ impl Cluster {
         self.partitions.entry(partition_of(event)).or_default()
     }
 
+    fn erase_replicas(&mut self, broker: BrokerId, at: Stamp) {
+        for partition in self.partitions.values_mut() {
+            partition.log.replica(broker).truncate(Offset::ZERO, Removal::Erased, at);
+        }
+    }
+
     pub(super) fn push(&mut self, event: &Event) -> Option<LogChange> {
         let at = Stamp::from(event);
         match &event.kind {
@@ -122,13 +128,10 @@ impl Cluster {
             EventKind::Consumer(consumer, ConsumerEvent::ConsumerAdded { .. } | ConsumerEvent::Created(_)) => {
                 self.not_running.remove(&(*consumer).into());
             }
-            EventKind::Broker(BrokerEvent::DiskWiped { broker } | BrokerEvent::BrokerRemoved { broker, .. }) => {
-                if matches!(event.kind, EventKind::Broker(BrokerEvent::BrokerRemoved { .. })) {
-                    self.removed_brokers.insert(*broker, at);
-                }
-                for partition in self.partitions.values_mut() {
-                    partition.log.replica(*broker).truncate(Offset::ZERO, Removal::Erased, at);
-                }
+            EventKind::Broker(BrokerEvent::DiskWiped { broker }) => self.erase_replicas(*broker, at),
+            EventKind::Broker(BrokerEvent::BrokerRemoved { broker, .. }) => {
+                self.removed_brokers.insert(*broker, at);
+                self.erase_replicas(*broker, at);
             }
             EventKind::Controller(ControllerEvent::TopicDeleted { topic, next_id, .. }) => {
                 let cleanup = Cleanup::Deleted(Arc::new(Cause::TopicDeleted.at(at)));

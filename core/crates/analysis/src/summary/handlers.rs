@@ -59,16 +59,7 @@ impl Consumers {
             HandlerEvent::WillRetry { .. } => application.poll.has_retries = true,
             HandlerEvent::CallFailed { offset, call } => self.count_call(id, (partition, offset), call, at),
             HandlerEvent::Threw(exception) => {
-                let cause = match exception {
-                    Exception::WorkFailed(offset, failure) => {
-                        let committed = group.progress.get(&partition).and_then(|progress| progress.commit);
-                        let is_committed = committed.is_some_and(|(committed, _)| offset < committed);
-                        Cause::WorkCrashed { consumer: id, failure, is_committed }
-                    }
-                    Exception::SendFailed | Exception::ProducerGone => Cause::OutputFailed { consumer: id },
-                    Exception::StoreFull(_) => Cause::StoreFull { consumer: id },
-                    Exception::NoChangelog(partition) => Cause::NoChangelog { consumer: id, partition },
-                };
+                let cause = group.why_thrown(id, partition, exception);
                 application.fatal_error = Some(cause.at(at));
                 self.warnings.warn(Some(Client::Group(group.id)), cause.at(at), None);
             }
@@ -251,6 +242,19 @@ impl Consumers {
 }
 
 impl Group {
+    fn why_thrown(&self, consumer: ConsumerIndex, partition: PartitionId, exception: Exception) -> Cause {
+        match exception {
+            Exception::WorkFailed(offset, failure) => {
+                let committed = self.progress.get(&partition).and_then(|progress| progress.commit);
+                let is_committed = committed.is_some_and(|(committed, _)| offset < committed);
+                Cause::WorkCrashed { consumer, failure, is_committed }
+            }
+            Exception::SendFailed | Exception::ProducerGone => Cause::OutputFailed { consumer },
+            Exception::StoreFull(_) => Cause::StoreFull { consumer },
+            Exception::NoChangelog(partition) => Cause::NoChangelog { consumer, partition },
+        }
+    }
+
     fn add_repeated_effect(&mut self, partition: PartitionId, reason: Reason, origin: Option<Reason>) {
         for findings in [&mut self.processed_twice, &mut self.committed_twice] {
             let finding = findings.count(FindingKind::Reprocessed, Some(Client::Group(self.id)), reason, partition);

@@ -11,7 +11,8 @@ use super::journeys::group_of;
 use super::overdue::GRACE_MS;
 use super::{Cause, Client, FindingKind, Summarizer, WorkCause};
 use crate::command::GroupProtocol;
-use crate::ids::{ConsumerIndex, GroupId, Tick, TopicName};
+use crate::ids::{ConsumerIndex, GroupId, PartitionId, Tick, TopicName};
+use crate::state::PauseReason;
 use crate::waits::{Occupation, Share, Shares};
 use crate::world::World;
 
@@ -94,6 +95,13 @@ pub(super) fn explain_rebalance(world: &World, share: &Share, topic: TopicName, 
         (_, Some(reason)) => vec![awaited, reason],
         _ => vec![Cause::AwaitedPoll { consumer, max_poll_records: setup.settings.max_poll_records }.at(at)],
     }
+}
+
+/// A pause that only a command will end.
+pub(super) fn pause_by_command(world: &World, consumer: ConsumerIndex, partition: PartitionId) -> Option<Reason> {
+    let claim = world.timeline(consumer)?.claims.get(&partition)?.at(world.tick)?;
+    claim.value?.paused.filter(|reason| *reason == PauseReason::Command)?;
+    Some(WorkCause::Paused { consumer, is_ongoing: true }.at((&claim).into()))
 }
 
 /// An attempt that is still going on after the grace period.

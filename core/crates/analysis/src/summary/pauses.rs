@@ -115,7 +115,10 @@ impl ReadPause {
             ReadWait::Unassigned => Awaited::Assignment,
         };
         let awaited = other(Cause::Awaited(self.lagging_follower.unwrap_or(awaited)).at(self.ended));
-        Some(vec![self.fault.or(Some(awaited).filter(|_| !self.is_expected))?])
+        match self.fault {
+            None if self.is_expected => None,
+            fault => Some(vec![fault.unwrap_or(awaited)]),
+        }
     }
 }
 

@@ -6,7 +6,7 @@ use super::finding::{Findings, Reason, Stamp};
 use super::group::{Backlog, Group};
 use super::journeys::Obstacle;
 use super::log::{fingerprint, ids};
-use super::occupations::{explain_rebalance, unfinished_work};
+use super::occupations::{explain_rebalance, pause_by_command, unfinished_work};
 use super::overdue::{GRACE_MS, is_overdue, metadata};
 use super::progress::Progress;
 use super::{Cause, Client, FindingKind, GroupCause, Summarizer, WorkCause};
@@ -14,7 +14,7 @@ use crate::command::{Acks, Polls};
 use crate::groups::GroupPhase;
 use crate::groups::member::Step;
 use crate::ids::{GroupId, PartitionId, ProducerIndex, TopicName};
-use crate::state::{BlockedOn, PauseReason};
+use crate::state::BlockedOn;
 use crate::waits::{Occupation, ReadWait, Shares, read_wait, retried_record};
 use crate::world::{Asking, Consumer, ErrorCode, PartitionView, Process, Producer, REQUEST_TIMEOUT_MS, World};
 
@@ -219,9 +219,7 @@ impl Summarizer {
     ) -> Option<Reason> {
         let (world, place, application) =
             (partition.world, partition.place(owner.id)?, self.consumers.applications.get(&owner.id)?);
-        let pause = world.timeline(owner.id)?.claims.get(&partition.id).and_then(|claims| claims.at(world.tick));
-        if let Some(pause) = pause.filter(|_| place.paused == Some(PauseReason::Command)) {
-            let reason = WorkCause::Paused { consumer: owner.id, is_ongoing: true }.at((&pause).into());
+        if let Some(reason) = pause_by_command(world, owner.id, partition.id) {
             return Some(reason).filter(|reason| is_overdue(world, reason.at.max(backlog.since)));
         }
         let is_held_up = !application.has_workers() || place.paused.is_some();

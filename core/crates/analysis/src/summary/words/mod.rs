@@ -180,15 +180,8 @@ pub fn describe_account(account: &Account, names: &Names) -> Vec<String> {
         Some(names.resolve(format!("Producer {id}'s batches: {after} bytes with {}, {before} without.", codec.name())))
     });
     let clients = producers.chain(compression).chain(groups).chain(operators).chain(shares);
-    clients
-        .chain(set_aside)
-        .chain(letters)
-        .chain(services)
-        .chain(databases)
-        .chain(tiers)
-        .flatten()
-        .chain(zones)
-        .collect()
+    let ends = set_aside.chain(letters).chain(services).chain(databases).chain(tiers);
+    clients.chain(ends).flatten().chain(zones).collect()
 }
 
 fn share_states(counts: &ShareCounts) -> [(usize, &'static str); 8] {
@@ -286,15 +279,10 @@ fn explanation(finding: &Finding) -> String {
     sentences.join(" ")
 }
 
-fn headline(client: String, finding: &Finding) -> (&'static str, String) {
-    let subject = sentence_case(client.clone());
-    let (records, place) = (count(finding.records, "record"), partition_list(finding.partitions.iter().copied()));
+/// For the findings whose kind alone would give a wrong impression.
+fn headline_by_cause(finding: &Finding, subject: &str, records: &str, place: &str) -> Option<(&'static str, String)> {
     let is = if finding.records == 1 { "is" } else { "are" };
-    let attempts = match finding.retries {
-        0 => String::new(),
-        retries => format!(", in {}", count(finding.records + retries, "attempt")),
-    };
-    match finding.kind {
+    Some(match finding.kind {
         _ if let Some(Culprit::LateRow { database, .. }) = finding.culprit => (
             "Reordered",
             format!("Database {database} got {records} from {place} after a later one with the same key."),
@@ -318,6 +306,20 @@ fn headline(client: String, finding: &Finding) -> (&'static str, String) {
         {
             ("Stuck", format!("{subject} hasn't processed {records} in {place}."))
         }
+        _ => return None,
+    })
+}
+
+fn headline(client: String, finding: &Finding) -> (&'static str, String) {
+    let subject = sentence_case(client.clone());
+    let (records, place) = (count(finding.records, "record"), partition_list(finding.partitions.iter().copied()));
+    let is = if finding.records == 1 { "is" } else { "are" };
+    let attempts = match finding.retries {
+        0 => String::new(),
+        retries => format!(", in {}", count(finding.records + retries, "attempt")),
+    };
+    match finding.kind {
+        _ if let Some(headline) = headline_by_cause(finding, &subject, &records, &place) => headline,
         FindingKind::Lost => {
             let records = count(finding.records, "acknowledged record");
             ("Lost", format!("{records} from {client} {is} missing from {place}."))
