@@ -1,4 +1,4 @@
-//! A simulated consumer's application: the records that it is working on, and what has interrupted it.
+//! A simulated consumer's part of the account: the records that it hasn't finished, and what has interrupted it.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -8,23 +8,14 @@ use rpds::ListSync;
 
 use super::finding::{Reason, Stamp};
 use super::log::EntryId;
-use super::overdue::GRACE_MS;
+use super::missed_polls::MissedPoll;
 use super::{Cause, GroupCause, WorkCause, partition_of};
-use crate::command::{ConsumerSettings, GroupProtocol, Polls};
+use crate::command::{ConsumerSettings, GroupProtocol};
 use crate::event::{ConsumerEvent, Event, EventKind, NetworkEvent, ProcessEvent};
 use crate::groups::member::{ExitReason, FatalGroupError, MemberTurn};
 use crate::ids::{ConsumerIndex, GroupId, MessageKind, Offset, PartitionId, Tick, TopicName};
 use crate::rules::fold::Fold;
 use crate::world::ErrorCode;
-
-/// What the latest poll has given a consumer to do.
-#[derive(Clone, Copy, Debug, Default)]
-pub(super) struct PollWork {
-    records: u64,
-    total_ms: u64,
-    longest_ms: u32,
-    pub has_retries: bool,
-}
 
 /// A record that was polled but isn't processed yet.
 #[derive(Clone, Copy, Debug)]
@@ -69,11 +60,8 @@ pub(super) struct Application {
     /// With the event that configured it.
     pub handler: Option<(Arc<HandlerSettings>, Stamp)>,
     pub topic: TopicName,
-    pub poll: PollWork,
     /// When it last finished a record.
-    pub last_done: Option<Stamp>,
-    /// When it last finished one that took unusually long.
-    pub last_slow_done: Option<Tick>,
+    pub last_done: Option<Tick>,
     frozen_at: Option<Tick>,
     /// When one of its processes last went silent without leaving its group.
     silent_since: Option<Stamp>,
@@ -103,9 +91,7 @@ impl Application {
             tasks: VecDeque::new(),
             handler: previous.and_then(|previous| previous.handler.clone()),
             topic: previous.map_or(TopicName::FIRST, |previous| previous.topic),
-            poll: PollWork::default(),
             last_done: None,
-            last_slow_done: None,
             found_partitions: None,
             frozen_at: None,
             silent_since: previous
@@ -134,12 +120,6 @@ impl Application {
     ) {
         let done_at = self.tasks.back().and_then(|task| task.done_at).unwrap_or(now.tick).plus_ms(work_ms.into());
         let done_at = self.handler.is_none().then_some(done_at);
-        if self.tasks.is_empty() {
-            self.poll = PollWork::default();
-        }
-        self.poll.records += 1;
-        self.poll.total_ms += u64::from(work_ms);
-        self.poll.longest_ms = self.poll.longest_ms.max(work_ms);
         self.tasks.push_back(Task { done_at, partition, entry, is_replay, polled: now.tick, is_started: false });
         self.last_poll = now;
     }
@@ -152,19 +132,9 @@ impl Application {
         self.tasks.iter().position(|task| (task.partition, task.entry.0) == (partition, offset))
     }
 
-    /// When it began on a task, if that is long ago for a consumer with its `work.ms`.
-    pub(super) fn slow_since(&self, task: &Task, now: Tick) -> Option<Tick> {
-        let began = self.last_done.map_or(task.polled, |done| done.tick.max(task.polled));
-        (now.0 - began.0 > (GRACE_MS / 3).max(2 * i64::from(self.settings.work_ms))).then_some(began)
-    }
-
     pub(super) fn finish_task(&mut self, index: usize, at: Stamp) -> Option<Task> {
         let task = self.tasks.remove(index)?;
-        let done = Stamp { tick: task.done_at.unwrap_or(at.tick), ..at };
-        if self.slow_since(&task, done.tick).is_some() {
-            self.last_slow_done = Some(done.tick);
-        }
-        self.last_done = Some(done);
+        self.last_done = Some(task.done_at.unwrap_or(at.tick));
         Some(task)
     }
 
@@ -216,7 +186,9 @@ impl Application {
             EventKind::Consumer(_, ConsumerEvent::MemberTurned { turn: MemberTurn::FellOut, member, .. })
                 if member.exit_reason() == ExitReason::PollTimeout =>
             {
-                let reason = self.missed_poll(member.settings.max_poll_interval_ms).at(event);
+                let interval_ms = member.settings.max_poll_interval_ms;
+                let missed = MissedPoll { consumer, interval_ms, left_at: event.tick };
+                let reason = WorkCause::MissedPoll(missed).at(event.into());
                 self.interrupt(None, reason);
                 return Some(reason);
             }
@@ -293,28 +265,6 @@ impl Application {
         later.filter(|it| it.partition.is_none_or(|only| only == partition)).last()
     }
 
-    /// Blames whatever took the time. Fewer records per poll only help if each one fits into the interval.
-    fn missed_poll(&self, interval_ms: u32) -> Cause {
-        let (ConsumerSettings { max_poll_records, work_ms, .. }, consumer) = (self.settings, self.id);
-        let total_ms = self.poll.total_ms.max(self.poll.records * u64::from(work_ms));
-        match self.handler.as_ref().map(|(settings, _)| &**settings) {
-            _ if self.settings.polls == Polls::ByHand && self.poll.total_ms < interval_ms.into() => {
-                Cause::Work(WorkCause::StoppedPolling { consumer, interval_ms })
-            }
-            _ if self.tasks.is_empty() || self.poll.longest_ms.max(work_ms) >= interval_ms => {
-                Cause::PollIntervalTooShort { interval_ms }
-            }
-            _ if total_ms >= interval_ms.into() => Cause::PollIntervalExceeded { interval_ms, max_poll_records },
-            Some(&HandlerSettings { retries, retry_backoff_ms: backoff_ms, .. }) if self.poll.has_retries => {
-                Cause::RetriesOutlastPoll { consumer, interval_ms, retries, backoff_ms }
-            }
-            Some(&HandlerSettings { delay_ms: delay_ms @ 1.., .. }) => {
-                Cause::DelayOutlastsPoll { consumer, interval_ms, delay_ms }
-            }
-            _ => Cause::PollIntervalTooShort { interval_ms },
-        }
-    }
-
     /// When its group stops waiting for a process that has gone silent.
     pub(super) fn awaited_until(&self) -> Option<(Tick, Reason)> {
         let (since, member) = (self.silent_since?, self.settings.subscription()?);
@@ -387,13 +337,6 @@ impl Application {
         };
         let cause = GroupCause::NeverCommitted { consumer: self.id, auto_commit_ms };
         (last.last_commit.is_none() && self.handler.is_none()).then(|| cause.at(last.reason.at))
-    }
-
-    /// The mean time that the records of its last poll take, divided among its workers.
-    pub(super) fn work_ms(&self) -> u32 {
-        let workers = self.handler.as_ref().and_then(|(settings, _)| settings.pool).map_or(1, |pool| pool.workers);
-        let mean_ms = self.poll.total_ms.checked_div(self.poll.records * u64::from(workers));
-        mean_ms.and_then(|ms| ms.try_into().ok()).unwrap_or(0)
     }
 
     /// Why it no longer reads a partition that it was the last to own.

@@ -10,12 +10,14 @@ use super::commits::PendingCommits;
 use super::finding::{Findings, Reason, Stamp};
 use super::group::Group;
 use super::log::{EntryId, Log, LogChange, OFFSET_MAX};
+use super::missed_polls::MissedPolls;
 use super::outputs::Outputs;
 use super::progress::{Progress, Repeats};
-use super::{Cause, Client, GroupCause, partition_of};
+use super::{Cause, Client, GroupCause, WorkCause, partition_of};
 use crate::command::{ConsumerSettings, OffsetReset};
 use crate::event::{ConsumerEvent, ControllerEvent, Event, EventKind, NetworkEvent, ProcessEvent};
 use crate::ids::{ConsumerIndex, Endpoint, GroupId, Offset, PartitionId, Tick};
+use crate::world::World;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Consumers {
@@ -23,6 +25,7 @@ pub(super) struct Consumers {
     pub groups: LiteMap<GroupId, Group>,
     pub commits: PendingCommits,
     pub warnings: Findings,
+    pub missed_polls: MissedPolls,
     pub tallies: super::operators::Tallies,
     /// Until then, a commit of processed records can skip none.
     pub has_discarded_output: bool,
@@ -53,6 +56,18 @@ impl Consumers {
         self.finish_tasks(event.over_at(), event.into());
     }
 
+    /// Until it is explained, each missed poll has findings of its own.
+    pub(super) fn explain_missed_polls(&mut self, world: &World) {
+        if !self.missed_polls.explain_ended(world) {
+            return;
+        }
+        self.missed_polls.apply(&mut self.warnings);
+        for (_, group) in self.groups.iter_mut() {
+            self.missed_polls.apply(&mut group.processed_twice);
+            self.missed_polls.apply(&mut group.committed_twice);
+        }
+    }
+
     pub(super) fn group(&mut self, id: GroupId) -> &mut Group {
         self.groups.entry(id).or_insert_with(|| Group::new(id))
     }
@@ -72,6 +87,9 @@ impl Consumers {
         let Some(application) = self.applications.get_mut(&id) else { return };
         if let Some(reason) = application.push(event) {
             self.warnings.warn(Some(Client::Group(application.group())), reason, None);
+            if let Cause::Work(WorkCause::MissedPoll(missed)) = reason.cause {
+                self.missed_polls.push(missed);
+            }
         }
         let Some(group) = self.groups.get_mut(&application.group()) else { return };
         match event.kind {

@@ -174,7 +174,7 @@ impl Cause {
                 | Cause::PollIntervalTooShort { .. }
                 | Cause::RetriesOutlastPoll { .. }
                 | Cause::DelayOutlastsPoll { .. }
-                | Cause::Work(WorkCause::StoppedPolling { .. })
+                | Cause::Work(WorkCause::MissedPoll(_) | WorkCause::StoppedPolling { .. })
         )
     }
 }
@@ -240,6 +240,18 @@ impl Findings {
             if let Some(Obstacle { reason: Reason { cause, at }, failed_write, .. }) = root(finding) {
                 (finding.cause, finding.event, finding.tick) = (cause, at.event, at.tick);
                 finding.failed_write = failed_write;
+            }
+        }
+        self.merge(&all);
+    }
+
+    /// Changes the causes and origins for which there is a better one, and keeps their events.
+    pub(super) fn replace_causes(&mut self, better: impl Fn(Cause) -> Option<Cause>) {
+        let mut all = std::mem::take(self);
+        for finding in &mut all.0 {
+            let origins = finding.origins.iter_mut().map(|origin| &mut origin.cause);
+            for cause in origins.chain([&mut finding.cause]) {
+                *cause = better(*cause).unwrap_or(*cause);
             }
         }
         self.merge(&all);

@@ -56,7 +56,6 @@ impl Consumers {
                     task.is_started = true;
                 }
             }
-            HandlerEvent::WillRetry { .. } => application.poll.has_retries = true,
             HandlerEvent::CallFailed { offset, call } => self.count_call(id, (partition, offset), call, at),
             HandlerEvent::Threw(exception) => {
                 let cause = group.why_thrown(id, partition, exception);
@@ -104,6 +103,7 @@ impl Consumers {
             }
             HandlerEvent::PhaseEntered(_)
             | HandlerEvent::Restored { to: None }
+            | HandlerEvent::WillRetry { .. }
             | HandlerEvent::CloseRequested
             | HandlerEvent::ResultSent { .. }
             | HandlerEvent::TableRestored { .. }

@@ -10,7 +10,7 @@ use super::faults::{explains, length_ms};
 use super::finding::{Findings, Reason, Stamp};
 use super::group::{Backlog, Group};
 use super::log::{OFFSET_MAX, ids};
-use super::occupations::{explain_share, slowest_record};
+use super::occupations::{Workload, explain_share, slowest_record};
 use super::overdue::{GRACE_MS, is_overdue};
 use super::trend::{Growth, NOT_DONE, WAIT_MS_MIN, lag_growth};
 use super::{Anomaly, Cause, FindingKind, GroupCause, Summarizer, WorkCause};
@@ -33,7 +33,6 @@ impl Growth {
 /// The last two periods of this length.
 #[derive(Clone, Copy)]
 struct Periods {
-    now: Tick,
     ms: i64,
     /// The whole run shows growth, so it needn't be in both.
     is_trend: bool,
@@ -47,6 +46,8 @@ struct LaggingMember<'a> {
     waiting_topics: Vec<TopicName>,
     arrived: usize,
     processed: usize,
+    /// What each of those took, divided among its workers.
+    work_ms: i64,
     /// When its oldest unprocessed record was written.
     oldest: Stamp,
     /// The work for what arrived takes longer than the periods did.
@@ -66,7 +67,7 @@ impl Summarizer {
         if self.report_recent_lag(world, group, backlogs, None, findings).is_some() {
             return Some(());
         }
-        let waits = self.long_waits(group, backlogs, world.tick);
+        let waits = self.long_waits(world, group, backlogs);
         let growth = lag_growth(waits.iter().map(|(wait, ..)| wait.clone()), world.tick)?;
         let half_ms = (world.tick.0 - growth.span.start.0) / 2 + 1;
         if !growth.is_ongoing || self.report_recent_lag(world, group, backlogs, Some(half_ms), findings).is_none() {
@@ -79,10 +80,13 @@ impl Summarizer {
     }
 
     /// The records that waited for longer than they took, with where and when they were written.
-    fn long_waits(&self, group: &Group, backlogs: &[Backlog], now: Tick) -> Vec<(Range<Tick>, PartitionId, Stamp)> {
+    fn long_waits(&self, world: &World, group: &Group, backlogs: &[Backlog]) -> Vec<(Range<Tick>, PartitionId, Stamp)> {
         let members = self.consumers.applications.values().filter(|it| it.group() == group.id);
-        let own_ms = |it: &Application| it.work_ms().saturating_add(it.handler.as_ref().map_or(0, |it| it.0.delay_ms));
-        let long_ms = WAIT_MS_MIN + i64::from(members.map(own_ms).max().unwrap_or(0));
+        let own_ms = |it: &Application| {
+            let delay_ms = it.handler.as_ref().map_or(0, |(settings, _)| settings.delay_ms);
+            Workload::of(world, it.id, &(Tick::ZERO..world.tick)).ms_per_record() + i64::from(delay_ms)
+        };
+        let long_ms = WAIT_MS_MIN + members.map(own_ms).max().unwrap_or(0);
         let mut waits = Vec::new();
         for (&partition, progress) in &group.progress {
             let (log, mut deliveries) = (self.cluster.log(partition), progress.deliveries.iter().peekable());
@@ -93,7 +97,7 @@ impl Summarizer {
                 let is_waiting = || id.0 >= first_waiting && !log.is_aborted(id) && log.cleanup(id).is_none();
                 let Some(done) = done.or_else(|| is_waiting().then_some(NOT_DONE)) else { continue };
                 let since = entry.written.max(progress.subscribed).tick;
-                if since.plus_ms(long_ms) <= done.min(now) {
+                if since.plus_ms(long_ms) <= done.min(world.tick) {
                     waits.push((since..done, partition, entry.written));
                 }
             }
@@ -113,9 +117,11 @@ impl Summarizer {
         let is_moving = |backlog: &Backlog| !stuck.iter().any(|it| it.partitions.contains(&backlog.partition));
         let backlogs = Vec::from_iter(backlogs.iter().copied().filter(is_moving));
         let members = || self.consumers.applications.values().filter(|it| it.is_alive && it.group() == group.id);
-        let period_ms = PERIOD_MS_MIN.max(PERIOD_RECORDS_MIN * i64::from(members().map(Application::work_ms).max()?));
-        let periods = Periods { now: world.tick, ms: trend_ms.unwrap_or(period_ms), is_trend: trend_ms.is_some() };
-        let lagging: Vec<_> = members().filter_map(|it| self.lagging(periods, group, &backlogs, it)).collect();
+        let recent = world.tick.plus_ms(-2 * PERIOD_MS_MIN)..world.tick;
+        let slowest_ms = members().map(|it| Workload::of(world, it.id, &recent).ms_per_record()).max()?;
+        let period_ms = PERIOD_MS_MIN.max(PERIOD_RECORDS_MIN * slowest_ms);
+        let periods = Periods { ms: trend_ms.unwrap_or(period_ms), is_trend: trend_ms.is_some() };
+        let lagging: Vec<_> = members().filter_map(|it| self.lagging(world, periods, group, &backlogs, it)).collect();
         let sum = |of: fn(&LaggingMember<'_>) -> usize| lagging.iter().map(of).sum();
         let cause = GroupCause::FallingBehind {
             arrived: sum(|it| it.arrived),
@@ -123,15 +129,15 @@ impl Summarizer {
             ms: world.tick.0.min(2 * periods.ms),
         };
         let reason = cause.at(lagging.iter().map(|it| it.oldest).min()?);
-        let fastest = lagging.iter().map(|it| it.application).min_by_key(|it| it.work_ms())?;
+        let fastest = lagging.iter().min_by_key(|it| it.work_ms)?;
         let limit = GroupCause::AtCapacity {
-            work_ms: fastest.work_ms(),
+            work_ms: fastest.work_ms.try_into().unwrap_or(u32::MAX),
             busy: lagging.len(),
             has_hot_partition: lagging.iter().any(|it| it.has_hot_partition),
             members: members().count(),
             partitions: sum(|it| it.partitions.len()),
         };
-        let limit = lagging.iter().all(|it| it.is_at_capacity).then(|| limit.at(fastest.assigned));
+        let limit = lagging.iter().all(|it| it.is_at_capacity).then(|| limit.at(fastest.application.assigned));
         let window = world.tick.plus_ms(-2 * periods.ms)..world.tick;
         let shares: Vec<_> = lagging.iter().map(|it| Shares::of(world, it.application.id, window.clone())).collect();
         let slow_record = shares.iter().find_map(|it| slowest_record(world, it.get(Occupation::Work)?, &window));
@@ -146,7 +152,8 @@ impl Summarizer {
                 }
             });
         let starved = starvation(world, &lagging, &window);
-        let origins = [starved, slow_record.filter(|_| fastest.work_ms() > fastest.settings.work_ms), limit, other];
+        let is_slowed = fastest.work_ms > fastest.application.settings.work_ms.into();
+        let origins = [starved, slow_record.filter(|_| is_slowed), limit, other];
         let partitions = lagging.iter().flat_map(|it| it.partitions.iter().copied());
         let finding = findings.about_group(FindingKind::Warning, group.id, reason, partitions);
         finding.trace(reason, origins.into_iter().flatten().take(1).map(Into::into));
@@ -155,11 +162,13 @@ impl Summarizer {
 
     fn lagging<'a>(
         &self,
-        Periods { now, ms: period_ms, is_trend }: Periods,
+        world: &World,
+        Periods { ms: period_ms, is_trend }: Periods,
         group: &Group,
         backlogs: &[Backlog],
         application: &'a Application,
     ) -> Option<LaggingMember<'a>> {
+        let now = world.tick;
         let owned = group.progress.iter().filter(|(_, progress)| {
             progress.readers.contains_key(&application.id) && progress.owner == Some(application.id)
         });
@@ -172,23 +181,25 @@ impl Summarizer {
         let long = waiting.iter().filter(|(written, _)| written.tick.plus_ms(WAIT_MS_MIN) <= now);
         let waiting_topics = long.map(|(_, topic)| *topic).collect();
         let delay_ms = application.handler.as_ref().map_or(0, |(settings, _)| settings.delay_ms);
-        let work_ms = i64::from(application.work_ms());
-        let waited_ms = Some(now.0 - oldest.tick.0 - i64::from(delay_ms) - work_ms).filter(|ms| *ms >= WAIT_MS_MIN)?;
+        let mut workload = Workload::of(world, application.id, &(now.plus_ms(-2 * period_ms)..now));
+        let waited_ms = now.0 - oldest.tick.0 - i64::from(delay_ms) - workload.ms_per_record();
+        if waited_ms < WAIT_MS_MIN {
+            return None;
+        }
 
         let (mut arrived, mut processed) = ([0; 2], [0; 2]);
         let count = |periods: &mut [usize; 2], at: Tick| {
             let period = usize::try_from((now.0 - at.0) / period_ms).ok().and_then(|age| periods.get_mut(age));
             period.into_iter().for_each(|records| *records += 1);
         };
-        let is_too_many = |records: usize| records as i64 * work_ms > 2 * period_ms;
-        let mut has_hot_partition = false;
+        let mut most_arrived = 0;
         for partition in &partitions {
             let before: usize = arrived.iter().sum();
             let log = self.cluster.log(*partition);
             let due =
                 log.entries.iter().filter(|(id, _)| !(application.settings.reads_committed && log.is_aborted(id)));
             due.for_each(|(_, entry)| count(&mut arrived, entry.written.tick));
-            has_hot_partition |= is_too_many(arrived.iter().sum::<usize>() - before);
+            most_arrived = most_arrived.max(arrived.iter().sum::<usize>() - before);
             group.progress[partition]
                 .deliveries
                 .values()
@@ -198,13 +209,18 @@ impl Summarizer {
         let grows = arrived.iter().zip(&processed).all(|(arrived, processed)| (1..*arrived).contains(processed));
         let [arrived, processed] = [arrived, processed].map(|periods| periods.iter().sum::<usize>());
         let grows = grows || is_trend && (1..arrived).contains(&processed);
-        let is_at_capacity = is_too_many(arrived);
+        // A record that takes no time has no span.
+        workload.records = workload.records.max(processed);
+        let work_ms = workload.ms_per_record();
+        let is_too_many = |records: usize| records as i64 * work_ms > 2 * period_ms;
+        let (is_at_capacity, has_hot_partition) = (is_too_many(arrived), is_too_many(most_arrived));
         (grows && (is_at_capacity || waited_ms >= GRACE_MS)).then_some(LaggingMember {
             application,
             partitions,
             waiting_topics,
             arrived,
             processed,
+            work_ms,
             oldest,
             is_at_capacity,
             has_hot_partition,

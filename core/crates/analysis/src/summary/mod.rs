@@ -28,6 +28,7 @@ pub mod ledger;
 pub mod lineage;
 mod log;
 mod lookups;
+mod missed_polls;
 mod occupations;
 mod operators;
 mod origins;
@@ -61,6 +62,7 @@ pub use cause::{Awaited, GroupCause, StreamCause};
 pub use faults::{Fault, RuleName};
 pub use finding::{Client, Finding, FindingKind};
 pub use finding::{Culprit, Origin};
+pub use missed_polls::MissedPoll;
 pub use setting::Setting;
 pub(crate) use setting::{BlamedSetting, SettingName};
 pub use signals::{Anomaly, Signal};
@@ -416,6 +418,7 @@ impl Summarizer {
             self.report_compression(world, *id, &mut account, &mut findings);
         }
         self.report_pauses(world, &mut findings);
+        self.consumers.missed_polls.explain(world, &mut findings);
         self.trace_origins(world, &mut findings);
         let [signals, internal_signals] = self.report_signals(world, &mut findings);
         let mut findings = findings.into_sorted();

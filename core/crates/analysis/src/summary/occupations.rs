@@ -52,6 +52,50 @@ pub(super) fn slowest_record(world: &World, share: &Share, window: &Range<Tick>)
     slow_record(world, share.consumer, &share.longest).filter(|_| explains(share.longest.ms(), window))
 }
 
+/// The same, if that is long for a consumer with its `work.ms`. Otherwise it was only lagging.
+pub(super) fn unusual_record(world: &World, share: &Share, window: &Range<Tick>) -> Option<Reason> {
+    let usual_ms = i64::from(setup_at(world, share.consumer, share.longest.time.start)?.settings.work_ms);
+    let is_unusual = share.longest.time.end.0 - share.longest.since.0 > (GRACE_MS / 3).max(2 * usual_ms);
+    slowest_record(world, share, window).filter(|_| is_unusual)
+}
+
+/// A consumer's first attempts that overlap a window, each with its whole length.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Workload {
+    pub records: usize,
+    /// Divided among its workers.
+    pub ms: i64,
+}
+
+impl Workload {
+    pub(super) fn of(world: &World, consumer: ConsumerIndex, window: &Range<Tick>) -> Self {
+        let lanes = world.timeline(consumer).map_or(&[][..], |timeline| timeline.work_lanes(window.end));
+        let mut all = Workload::default();
+        for lane in lanes {
+            for span in lane.spans(window.start..Tick(i64::MAX - 1)).take_while(|span| span.since <= window.end) {
+                if matches!(span.value, ConsumerActivity::Working(record) if record.failed_attempts == 0) {
+                    all.records += 1;
+                    all.ms += span.time.end.0 - span.since.0;
+                }
+            }
+        }
+        all.ms /= lanes.len().max(1) as i64;
+        all
+    }
+
+    pub(super) fn ms_per_record(self) -> i64 {
+        self.ms / self.records.max(1) as i64
+    }
+}
+
+/// Whether it has a record in its hands, in its poll loop or in a worker.
+pub(super) fn is_working(timeline: &ConsumerTimeline, now: Tick) -> bool {
+    timeline.work_lanes(now).iter().filter_map(|lane| lane.at(now)).any(|span| match span.value {
+        ConsumerActivity::Backoff { is_polling, .. } => !is_polling,
+        activity => activity.record().is_some(),
+    })
+}
+
 /// What a consumer was doing instead of reading. `None` if it was only busy with many records, or was reading.
 pub(super) fn explain_share(world: &World, share: &Share, window: &Range<Tick>, is_owner: bool) -> Option<Reason> {
     let (consumer, span) = (share.consumer, &share.longest);
@@ -124,14 +168,6 @@ pub(super) fn unfinished_work(world: &World, consumer: ConsumerIndex) -> Vec<Unf
         }
     }
     all
-}
-
-/// The record that kept the member that missed its poll deadline at this time.
-pub(super) fn behind_missed_poll(world: &World, group: GroupId, interval_ms: u32, at: Tick) -> Option<Reason> {
-    let gap = at.plus_ms(-i64::from(interval_ms))..at;
-    let (consumer, _) = members(world, group)
-        .find(|(_, it)| it.poll_gaps(gap.clone()).next().is_some_and(|it| it.time == gap && it.since == gap.start))?;
-    slowest_record(world, Shares::of(world, consumer, gap.clone()).get(Occupation::Work)?, &gap)
 }
 
 /// The poll that a share consumer was working on when its lock expired.

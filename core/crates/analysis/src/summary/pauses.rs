@@ -10,7 +10,7 @@ use super::attempts::Evidence;
 use super::faults::{explains, length_ms, main_holdup};
 use super::finding::{Findings, Origin, Reason, Stamp};
 use super::log::{EntryId, OFFSET_MAX, fingerprint, ids};
-use super::occupations::{explain_rebalance, explain_share};
+use super::occupations::{explain_rebalance, explain_share, unusual_record};
 use super::overdue::GRACE_MS;
 use super::{Awaited, Cause, Client, FindingKind, Summarizer, WorkCause, partition_of};
 use crate::command::Polls;
@@ -42,8 +42,17 @@ struct ReadPause {
     /// The same for each member that may have had the partition before its reader.
     earlier_faults: Vec<(ConsumerIndex, Evidence)>,
     lagging_follower: Option<Awaited>,
-    /// A wait is normal unless something is to blame, as when its reader is a new process.
-    is_expected: bool,
+    kind: WaitKind,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum WaitKind {
+    /// Its reader had nothing else to do.
+    Idle,
+    /// Its reader is a new process, or was retrying a record. That is normal unless something is to blame.
+    Expected,
+    /// Its reader was busy, which is only lag unless one record kept it.
+    Busy,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -81,11 +90,26 @@ impl Pauses {
 }
 
 impl ReadPause {
+    fn new(group: GroupId, since: Tick, ended: &Event, kind: WaitKind) -> Self {
+        let (partition, ended) = (partition_of(ended), ended.into());
+        let (fault, earlier_faults, lagging_follower) = Default::default();
+        ReadPause { group, partition, since, ended, fault, earlier_faults, lagging_follower, kind }
+    }
+
     /// `None` if nothing was wrong.
     fn evidence(&self, world: &World) -> Option<Vec<Evidence>> {
         let window = self.since..self.ended.tick;
         let other = |reason: Reason| Evidence::Other(reason.into());
-        let awaited = match read_wait(world, self.group, self.partition, &window) {
+        let wait = read_wait(world, self.group, self.partition, &window);
+        if self.kind == WaitKind::Busy {
+            let ReadWait::Owner(share) = &wait else { return None };
+            if share.occupation == Occupation::Work {
+                unusual_record(world, share, &window)?;
+            } else if share.occupation == Occupation::Fetch {
+                return None;
+            }
+        }
+        let awaited = match wait {
             ReadWait::Rebalance(share) => {
                 return Some(
                     explain_rebalance(world, &share, self.partition.topic, &window).into_iter().map(other).collect(),
@@ -116,7 +140,7 @@ impl ReadPause {
         };
         let awaited = other(Cause::Awaited(self.lagging_follower.unwrap_or(awaited)).at(self.ended));
         match self.fault {
-            None if self.is_expected => None,
+            None if self.kind != WaitKind::Idle => None,
             fault => Some(vec![fault.unwrap_or(awaited)]),
         }
     }
@@ -126,6 +150,7 @@ impl Summarizer {
     /// A live world forgets the start of its timelines, so its caller has the waits explained as it goes.
     pub fn explain_waits(&mut self, world: &World) {
         self.pauses.explain_reads(world);
+        self.consumers.explain_missed_polls(world);
     }
 
     pub(super) fn report_pauses(&self, world: &World, findings: &mut Findings) {
@@ -169,19 +194,11 @@ impl Summarizer {
         let (group, is_long) = (application.group(), |since: &Tick| since.plus_ms(GRACE_MS) <= event.tick);
         let blocker = self.journeys.blocker(fingerprint(Some(group)), partition, offset);
         let retried_since = blocker.filter(|(_, obstacle)| obstacle.is_retry()).map(|(_, it)| it.reason.at.tick);
-        let began = retried_since.or_else(|| application.slow_since(task, event.tick)).filter(is_long)?;
+        let taken = application.last_done.map_or(task.polled, |done| done.max(task.polled));
+        let began = Some(retried_since.unwrap_or(taken)).filter(is_long)?;
         let since = Some(self.cluster.log(partition).written_at(offset.plus(1))?.tick.max(began)).filter(is_long)?;
-        let pause = ReadPause {
-            group,
-            partition,
-            since,
-            ended: event.into(),
-            fault: None,
-            earlier_faults: Vec::new(),
-            lagging_follower: None,
-            is_expected: true,
-        };
-        self.pauses.unexplained.push_back_mut(pause);
+        let kind = if retried_since.is_some() { WaitKind::Expected } else { WaitKind::Busy };
+        self.pauses.unexplained.push_back_mut(ReadPause::new(group, since, event, kind));
         Some(())
     }
 
@@ -212,12 +229,8 @@ impl Summarizer {
         let (partition, reader) = (partition_of(event), self.consumers.applications.get(&id)?);
         let progress = self.consumers.groups.get(&reader.group())?.progress.get(&partition)?;
         let is_long = |since: &Tick| since.plus_ms(GRACE_MS) <= event.tick;
-        // A consumer that is busy is only lagging, unless one record has kept it. `work_resumed` has a handler's.
-        let was_kept = reader.last_slow_done.is_some_and(|done| done > progress.advanced.tick);
-        let worked_until = if was_kept && reader.handler.is_none() { Tick::ZERO } else { progress.worked_until };
-        let since = Some(progress.advanced.tick.max(worked_until)).filter(is_long)?;
-        let busy_until =
-            reader.last_done.filter(|_| reader.assigned.tick <= since && !was_kept).map_or(since, |done| done.tick);
+        let last_read =
+            Some(progress.advanced.tick).filter(is_long).filter(|_| reader.settings.polls != Polls::ByHand)?;
         let log = self.cluster.log(partition);
         // Records that it reads again on purpose weren't waiting for it.
         let is_replay = |id: &EntryId| progress.deliveries.get(id).is_some_and(|delivery| delivery.expects_replay);
@@ -226,11 +239,15 @@ impl Summarizer {
             false => record,
         };
         let offset = first_new.0.max(progress.frontier);
-        let written = log.written_at(offset)?;
-        let window = Some(since.max(busy_until).max(written.tick)).filter(is_long)?..event.tick;
-        if reader.settings.polls == Polls::ByHand {
-            return None;
+        let since = Some(last_read.max(log.written_at(offset)?.tick)).filter(is_long)?;
+        let worked_until = last_read.max(progress.worked_until);
+        let free_at = reader.last_done.filter(|_| reader.assigned.tick <= worked_until).unwrap_or(worked_until);
+        // `work_resumed` has the records that wait behind a handler's work in their own partition.
+        let busy_since = if reader.handler.is_some() { since.max(worked_until) } else { since };
+        if free_at > busy_since && is_long(&busy_since) {
+            self.pauses.unexplained.push_back_mut(ReadPause::new(reader.group(), busy_since, event, WaitKind::Busy));
         }
+        let window = Some(since.max(worked_until).max(free_at)).filter(is_long)?..event.tick;
         let lacking =
             self.replication.lacking((partition, offset), &window).into_iter().max_by_key(|(_, part)| length_ms(part));
         let lacking = lacking.filter(|(_, part)| explains(length_ms(part), &window));
@@ -242,15 +259,12 @@ impl Summarizer {
                     .extend(self.behind_read(member.id, (partition, offset), &window).map(|it| (member.id, it)));
             }
         }
+        let kind = if reader.started.tick > window.start { WaitKind::Expected } else { WaitKind::Idle };
         let pause = ReadPause {
             earlier_faults,
-            group: reader.group(),
-            partition,
-            since: window.start,
-            ended: event.into(),
             fault: self.why_paused(reader, (partition, offset), &window),
             lagging_follower: lacking.map(|([follower, _], _)| Awaited::Follower(follower)),
-            is_expected: reader.started.tick > window.start,
+            ..ReadPause::new(reader.group(), window.start, event, kind)
         };
         self.pauses.unexplained.push_back_mut(pause);
         Some(())

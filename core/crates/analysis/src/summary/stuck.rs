@@ -6,7 +6,7 @@ use super::finding::{Findings, Reason, Stamp};
 use super::group::{Backlog, Group};
 use super::journeys::Obstacle;
 use super::log::{fingerprint, ids};
-use super::occupations::{explain_rebalance, pause_by_command, unfinished_work};
+use super::occupations::{explain_rebalance, is_working, pause_by_command, unfinished_work};
 use super::overdue::{GRACE_MS, is_overdue, metadata};
 use super::progress::Progress;
 use super::{Cause, Client, FindingKind, GroupCause, Summarizer, WorkCause};
@@ -226,15 +226,17 @@ impl Summarizer {
         if let Some(hung) = unfinished_work(world, owner.id).into_iter().find(|work| work.is_hung && is_held_up) {
             return Some(hung.reason);
         }
-        let is_working = application.has_workers() && !application.tasks.is_empty() && !owner.is_handling();
-        if application.next_done_at().is_some()
-            || owner.process() == Process::Up && (is_working || place.paused.is_some())
+        let timeline = world.timeline(owner.id)?;
+        let doing_since = timeline.poll_loop.at(world.tick)?.since.max(progress.worked_until);
+        let awaits_output = application.has_workers() && owner.is_handling();
+        if is_working(timeline, world.tick) && !awaits_output
+            || owner.process() == Process::Up && place.paused.is_some()
         {
             return None;
         }
         if owner.is_handling() && owner.process() == Process::Up {
             let cause = Cause::AwaitingOutput { consumer: owner.id };
-            let is_blocked = is_overdue(world, Stamp { tick: owner.busy_until, ..backlog.since });
+            let is_blocked = is_overdue(world, Stamp { tick: doing_since, ..backlog.since });
             let commit_failure = || self.no_coordinator(world, owner).or(application.commit_failure);
             return is_blocked.then(|| commit_failure().unwrap_or(cause.at(backlog.since)));
         }
@@ -281,7 +283,7 @@ impl Summarizer {
                     }
                     () if needs_replication => Cause::NotYetReplicated,
                     // It has just finished its last poll's records.
-                    () if world.tick < owner.busy_until.plus_ms(FETCH_OVERDUE_MS) => return None,
+                    () if world.tick < doing_since.plus_ms(FETCH_OVERDUE_MS) => return None,
                     () => Cause::Unexplained,
                 }
                 .at(since),

@@ -4,6 +4,7 @@ use kafka_lab_sim::application::{DatabaseName, Failure};
 
 use super::Cause;
 use super::finding::{Reason, Stamp};
+use super::missed_polls::MissedPoll;
 use crate::ids::{ConsumerIndex, Offset, PartitionId, TopicName};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -34,7 +35,9 @@ pub enum WorkCause {
         ms: i64,
         is_owner: bool,
     },
-    /// The same, until it was removed from its group.
+    /// It left its group, and its timeline has yet to say why, or has forgotten.
+    MissedPoll(MissedPoll),
+    /// Its program didn't poll, until it was removed from its group.
     StoppedPolling {
         consumer: ConsumerIndex,
         interval_ms: u32,

@@ -67,6 +67,22 @@ impl Shares {
         shares
     }
 
+    /// What kept a consumer from polling in a window.
+    #[must_use]
+    pub fn of_poll_loop(world: &World, consumer: ConsumerIndex, window: Range<Tick>) -> Self {
+        let mut shares = Shares::default();
+        if let Some(timeline) = world.timeline(consumer) {
+            shares.add_poll_loop(consumer, timeline, window);
+        }
+        shares
+    }
+
+    #[must_use]
+    pub fn without(mut self, occupation: Occupation) -> Self {
+        self.0.retain(|share| share.occupation != occupation);
+        self
+    }
+
     #[must_use]
     pub fn get(&self, occupation: Occupation) -> Option<&Share> {
         self.0.iter().find(|share| share.occupation == occupation)

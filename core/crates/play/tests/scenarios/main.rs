@@ -23,6 +23,7 @@ mod evidence;
 mod idle;
 mod journeys;
 mod language;
+mod missed_polls;
 mod pipelines;
 mod planted;
 mod producer;

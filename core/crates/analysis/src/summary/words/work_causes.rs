@@ -38,6 +38,11 @@ pub(super) fn explain(cause: WorkCause) -> String {
             format!("Consumer {consumer} owned the partition, but didn't poll for {}.", duration(ms))
         }
         NoPolls { consumer, ms, .. } => format!("Consumer {consumer} didn't poll for {}.", duration(ms)),
+        MissedPoll(missed) => format!(
+            "Consumer {} didn't poll for {}, so it left its group.",
+            missed.consumer,
+            duration(missed.interval_ms.into())
+        ),
         StoppedPolling { consumer, interval_ms } => format!(
             "Consumer {consumer} had no work left, but didn't poll for {}, so it left its group.",
             duration(interval_ms.into())

@@ -8,7 +8,7 @@ use crate::event::{ConsumerEvent, EventKind, ProcessEvent};
 use crate::frame::Frame;
 use crate::frame::picture::{Parcel, ParcelState, Tone};
 use crate::goal::work::progress;
-use crate::ids::{ConsumerIndex, Endpoint, Offset, PartitionId};
+use crate::ids::{ConsumerIndex, Endpoint, Offset, PartitionId, Tick};
 use crate::queries::{live_position, readable_replica};
 use crate::state::Place;
 use crate::words::count;
@@ -195,20 +195,19 @@ fn work_of(context: &Context<'_>, id: ConsumerIndex) -> Vec<Parcel> {
 
 /// Why the consumer skipped or repeated records. Empty if there is more than one possible reason.
 fn cause_of(context: &Context<'_>, id: ConsumerIndex, is_skip: bool) -> String {
-    let (mut causes, mut busy_until) = (Vec::new(), None);
-    let mut crashed_at = None;
+    let was_working = |time: Tick| {
+        let span = context.world.timeline(id).and_then(|timeline| timeline.poll_loop.at(time.plus_ms(-1)));
+        span.is_some_and(|span| span.value.record().is_some())
+    };
+    let (mut causes, mut crashed_at) = (Vec::new(), None);
     for event in context.events() {
         causes.push(match &event.kind {
-            EventKind::Consumer(consumer, ConsumerEvent::RecordsRead { busy_until: until, .. }) if *consumer == id => {
-                busy_until = Some(*until);
-                continue;
-            }
             EventKind::Process(ProcessEvent::Crashed { at, .. }) if *at == id.into() => {
                 crashed_at = Some(event.tick);
                 continue;
             }
             EventKind::Consumer(consumer, ConsumerEvent::ConsumerRestarted { from, to }) if *consumer == id => {
-                let was_busy = busy_until.take() > crashed_at.take().or(Some(event.tick));
+                let was_busy = was_working(crashed_at.take().unwrap_or(event.tick));
                 match is_skip {
                     false if to < from => "crashed before it committed",
                     true if to == from && was_busy => "committed first, then crashed",
