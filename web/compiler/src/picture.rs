@@ -128,7 +128,7 @@ pub struct PictureText {
     pub since: Option<String>,
     /// The close-up's switches replay the run from `since`.
     pub has_switches: bool,
-    /// An exercise whose scene has its clients beside three brokers or more. It does the same if its box allows.
+    /// An exercise whose scene has its clients beside the logs. It does the same if its box allows.
     pub has_flanks: bool,
     /// The moment at which its step begins.
     pub step_start: usize,

@@ -65,8 +65,8 @@ pub(super) fn assign(
     text.summary = summary.map_err(|problem| format!("scene.toml, [summary]: {problem}"))?;
     if let Some(practice) = practice {
         let stops = Vec::from_iter(text.beats.iter().flat_map(|beat| &beat.pictures));
-        let on_stage = stops.iter().filter(|picture| picture.view == View::default()).count();
-        let has_flanks = run.world_at(run.len()).brokers.len() > 2 && 2 * on_stage > stops.len();
+        let is_usual = |view: View| 2 * stops.iter().filter(|picture| picture.view == view).count() > stops.len();
+        let has_flanks = run.world_at(run.len()).brokers.len() > 2 && is_usual(View::Logs) || is_usual(View::Fences);
         text.exercise_pictures = of_exercises(text, practice, has_flanks, &mut tables)?;
     }
     tables.keys().next().map_or(Ok(()), |name| Err(located(name, "no step, stop or exercise has this name")))

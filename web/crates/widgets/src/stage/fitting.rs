@@ -56,7 +56,7 @@ impl Fitting {
         *self.exercise_flanks.get_or_insert_with(|| {
             let frame = playback.frame_at_stop().unwrap_or_else(|| frame.clone());
             let stop = Stop { frame, answer: None, mentions: Mentions::default() };
-            Flanks::of_stops(&[stop], &View { has_buttons: true, scroll_px: None, ..view.clone() })
+            Flanks::that_fit(&[stop], &View { has_buttons: true, scroll_px: None, ..view.clone() })
         })
     }
 

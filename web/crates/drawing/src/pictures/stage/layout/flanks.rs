@@ -23,12 +23,16 @@ fn side_of(node: Endpoint) -> Option<usize> {
 }
 
 impl Flanks {
-    /// One choice for a whole scene. Columns only pay beside three logs or more, and must leave the logs whole.
-    /// Without buttons, clients are too small to fill one, but a projector needs the height.
+    /// One choice for a whole scene. Columns only pay beside three logs or more.
     pub fn of_stops(stops: &[Stop], view: &View) -> Flanks {
         let is_tall = 2 * stops.iter().filter(|stop| stop.frame.tapes.len() > 2).count() > stops.len();
-        if !is_tall
-            || !view.has_buttons && view.readable_zoom() == 0
+        if is_tall { Flanks::that_fit(stops, view) } else { Flanks::default() }
+    }
+
+    /// They must leave the logs whole. Without buttons, clients are too small to fill one, but a projector needs the
+    /// height.
+    pub fn that_fit(stops: &[Stop], view: &View) -> Flanks {
+        if !view.has_buttons && view.readable_zoom() == 0
             || view.height_px.is_none()
             || view.size_class() == SizeClass::Phone
         {
