@@ -6,6 +6,8 @@
 #        ./lab interop designs|graphs
 #        ./lab interop exports [DESIGN|CHECK…]
 #        ./lab interop tools [--write] [TRANSCRIPT…]
+#        ./lab interop billing [WORD…]
+#        ./lab interop consumer [OPTION…] -- COMMAND…
 #        ./lab interop clients|faults|transcripts|franz-go|streams|connect|java-next [--write]
 #
 #   segments     starts a broker on the lab's log files, after a clean stop and after a crash. Real clients read and
@@ -41,6 +43,12 @@
 #                Needs Linux, and a temporary folder on a disk
 #   tools        runs the commands in tests/fixtures/transcripts with Kafka's tools, and compares the output of
 #                `kafka-lab shell` (default: all transcripts). Here, --write updates the transcripts
+#   billing      runs the two consumers of "When the work fails" on `kafka-lab serve` and on a broker, under both group
+#                protocols, and follows their page. Without each of their safeguards, they must fail. Words such as
+#                `java kafka` or `without-key` select cases (default: all, 12 minutes). Needs Python 3, pip and curl
+#   consumer     puts your own consumer through the same faults (40 seconds). docs/test-your-client.md says what it has
+#                to do. It takes `--cluster lab|kafka`, `--protocol classic|consumer` and `--poll-interval SECONDS`.
+#                Needs Python 3 and pip, and Java only for `--cluster kafka`
 #
 # These connect real clients to `kafka-lab serve`:
 #   clients      the Java client, confluent-kafka and kcat produce, consume and survive a leader's crash
@@ -55,12 +63,14 @@
 # the conformance page's results. Recordings of other stories and seeds are kept.
 #
 # Needs JDK 25 and Maven 3.10 or newer, and downloads Kafka's jars (54 MB, once). Exits with 3 if either is missing.
+# KAFKA_LAB can name a built program for `billing` and `consumer`.
 # Servers listen only on 127.0.0.1. After a failure, the working folder is kept and its path is printed.
 source tools/lib/common.sh
 source tools/lib/tools.sh
 source tools/lib/build.sh
 source tools/lib/served.sh
 source tools/lib/faults.sh
+source tools/lib/failing_work.sh
 source tools/lib/transcripts.sh
 
 asked_for_help "$@" && { usage; exit; }
@@ -70,6 +80,8 @@ export JDK_JAVA_OPTIONS='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC'
 JDK_JAVA_OPTIONS+=' --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow'
 more=() heap=512m patience_s=300 mode=check served="" program=$target/debug/kafka-lab
 case "$*" in
+  billing | billing\ *) test_billing "${@:2}" ;;
+  consumer | consumer\ *) judge_consumer "${@:2}" ;;
   segments) verb=Segments ;;
   cleanings) verb=Cleanings ;;
   designs) verb=Designs patience_s=900 ;;
@@ -152,12 +164,7 @@ run_java() {
   timeout --foreground "$patience_s" java -Xmx"$heap" -Dinterop.log="$work/broker.log" \
     -Dlog4j2.configurationFile=tests/interop/java/log4j2.properties -cp "$work/classes:$kafka_jars/*" "$@"
 }
-classes=$target/lab-java/$({ javac -version 2>&1; cat tests/interop/java/{pom.xml,src/*.java}; } | digest)
-if [[ ! -e $classes/done ]]; then
-  step "compiling the part with the broker" \
-    javac -Xlint:all,-path,-processing,-classfile -d "$classes" -cp "$kafka_jars/*" tests/interop/java/src/*.java
-  touch "$classes/done"
-fi
+compile_broker_classes
 cp -R "$classes" "$work/classes"
 if [[ $verb == Served ]]; then
   "served_$served"

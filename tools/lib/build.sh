@@ -191,3 +191,13 @@ bind_measures() {
   need_wasm_bindgen
   wasm-bindgen --out-dir="$target/$2" "$(wasm_of kafka_lab_measures "$1")"
 }
+
+# Compiles tests/interop/java, and sets classes.
+compile_broker_classes() {
+  classes=$target/lab-java/$({ javac -version 2>&1; cat tests/interop/java/{pom.xml,src/*.java}; } | digest)
+  [[ ! -e $classes/done ]] || return 0
+  # shellcheck disable=SC2154 # need_kafka_jars sets it
+  step "compiling the part with the broker" \
+    javac -Xlint:all,-path,-processing,-classfile -d "$classes" -cp "$kafka_jars/*" tests/interop/java/src/*.java
+  touch "$classes/done"
+}

@@ -48,7 +48,7 @@ pub fn pages() -> Vec<Page> {
         .chain(scenes)
         .chain([sandbox, segments, checker, page(&Route::Audit), page(&Route::Conformance)])
         .chain([page(&Route::Glossary { query: Query::default() }), page(&Route::review()), page(&Route::Teachers)])
-        .chain([page(&Route::Clients), page(&Route::opening_day())])
+        .chain([page(&Route::clients()), page(&Route::opening_day())])
         .chain([page(&Route::Author { query: Query::default() }), page(&Route::Incidents { slug: None })])
         .chain(incidents)
         .collect()
@@ -87,7 +87,7 @@ fn page(route: &Route) -> Page {
             Route::Glossary { .. } => web_platform::course::words::GLOSSARY_LEAD.to_owned(),
             Route::Incidents { .. } => incidents::words::LEAD.to_owned(),
             Route::Author { .. } => page_author::words::LEAD.to_owned(),
-            Route::Clients => web_platform::course::words::CLIENTS_LEAD.to_owned(),
+            Route::Clients { .. } => web_platform::course::words::CLIENTS_LEAD.to_owned(),
             Route::Teachers => page_author::teachers::words::LEAD.to_owned(),
             Route::Review { .. } => web_platform::course::words::REVIEW_LEAD.to_owned(),
             Route::OpeningDay { .. } => page_day::words::LEAD.to_owned(),
@@ -107,7 +107,7 @@ fn page(route: &Route) -> Page {
             | Route::Glossary { .. }
             | Route::Review { .. }
             | Route::Author { .. }
-            | Route::Clients
+            | Route::Clients { .. }
             | Route::Teachers
             | Route::Incidents { .. }
             | Route::Scene { scene: SceneId::CANVAS, .. }

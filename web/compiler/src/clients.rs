@@ -9,6 +9,8 @@ pub const FILE: &str = "clients.bin";
 pub struct Tutorial {
     pub language: String,
     pub steps: Vec<TutorialStep>,
+    /// The consumer whose work fails, and how to try it. These follow `steps`.
+    pub billing: Vec<TutorialStep>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

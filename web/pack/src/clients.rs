@@ -1,5 +1,6 @@
 //! Reads the client programs, their commands and their output.
 
+use std::collections::BTreeMap;
 use std::path::Path;
 
 use kafka_lab_content::clients::{SourceFile, Tutorial, TutorialStep};
@@ -25,6 +26,26 @@ struct Language {
     install: TutorialStep,
 }
 
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Billing {
+    step: Vec<BillingStep>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct BillingStep {
+    title: String,
+    text: String,
+    /// A path, by language.
+    file: Option<BTreeMap<String, String>>,
+    #[serde(default)]
+    commands: Vec<String>,
+    /// A last command that keeps running, by language.
+    run: Option<BTreeMap<String, String>>,
+    output: Option<String>,
+}
+
 pub(crate) fn read(content: &Path) -> Result<Vec<Tutorial>, String> {
     let root = content.join(FOLDER);
     let page: Page = read_toml(&root.join("page.toml"))?;
@@ -46,5 +67,23 @@ fn tutorial(root: &Path, page: &Page, language: &Language) -> Result<Tutorial, S
         let output = read_text(&root.join(program.name.to_lowercase()).with_extension("txt"))?;
         steps.push(TutorialStep { file: Some(program), commands: vec![command], output: Some(output), ..step.clone() });
     }
-    Ok(Tutorial { language: language.name.clone(), steps })
+    let billing: Billing = read_toml(&root.join("billing.toml"))?;
+    let billing = billing.step.into_iter().map(|step| billing_step(root, step, &language.name));
+    Ok(Tutorial { language: language.name.clone(), steps, billing: billing.collect::<Result<_, _>>()? })
+}
+
+fn billing_step(root: &Path, step: BillingStep, language: &str) -> Result<TutorialStep, String> {
+    let BillingStep { title, text, file, mut commands, run, output } = step;
+    let choose = |mut entries: BTreeMap<String, String>| {
+        entries.remove(language).ok_or_else(|| format!("billing.toml: '{title}' has no entry for {language}"))
+    };
+    commands.extend(run.map(choose).transpose()?);
+    let file = match file.map(choose).transpose()? {
+        Some(path) => {
+            let name = path.rsplit('/').next().unwrap_or_default().to_owned();
+            Some(SourceFile { name, source: read_text(&root.join(&path))? })
+        }
+        None => None,
+    };
+    Ok(TutorialStep { title, text, file, commands, output })
 }

@@ -14,7 +14,7 @@ pub(super) fn page_of(route: &Route) -> &'static str {
         Route::Audit => "audit.html",
         Route::Checker { .. } => "cli.html#check",
         Route::Segments { .. } => "cli.html#inspect",
-        Route::Clients => "test-your-client.html",
+        Route::Clients { .. } => "test-your-client.html",
         Route::Conformance => "limits.html",
         Route::Teachers => "teaching.html",
         Route::Author { .. } => "lesson-format.html",

@@ -18,7 +18,7 @@ record Tutorial(String language, Path folder) {
         copyFiles(address);
         finish("bash -e install.sh");
         if (language.equals("java")) {
-            finish("javac -Xlint:all,-path -Werror -d classes -cp 'lib/*' *.java");
+            finish("javac -Xlint:all,-path,-serial -Werror -d classes -cp 'lib/*' *.java");
         }
         for (String command : Files.readAllLines(folder.resolve("run.sh"))) {
             String name = command.replaceAll(".* (\\w+)\\.\\w+", "$1").toLowerCase(Locale.ROOT);

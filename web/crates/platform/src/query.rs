@@ -17,6 +17,8 @@ pub const FROM: &str = "from";
 pub const RESUME: &str = "resume";
 /// Opens the review at the questions to try again.
 pub const MISSED: &str = "missed";
+/// Opens the client programs at the consumer whose work fails.
+pub const BILLING: &str = "billing";
 /// Opens a brief at its configuration files.
 pub const FILES: &str = "files";
 

@@ -50,8 +50,10 @@ pub enum Route {
     Glossary {
         query: Query,
     },
-    /// Complete client programs.
-    Clients,
+    /// Complete client programs. Its query can name one: `#/clients?billing=1`.
+    Clients {
+        query: Query,
+    },
     /// The course's last page. Its query can carry someone's parts.
     Review {
         query: Query,
@@ -159,6 +161,10 @@ impl Route {
         Route::Scene { scene, beat: None, query: Query::default() }
     }
 
+    pub fn clients() -> Route {
+        Route::Clients { query: Query::default() }
+    }
+
     pub fn review() -> Route {
         Route::Review { query: Query::default() }
     }
@@ -193,7 +199,7 @@ impl Route {
             _ if rest.is_some() || beat == Some("") => unknown(),
             ("", None) if is_bare => Route::Front,
             (TEACHERS, None) if is_bare => Route::Teachers,
-            (CLIENTS, None) if is_bare => Route::Clients,
+            (CLIENTS, None) => Route::Clients { query },
             (AUDIT, None) if is_bare => Route::Audit,
             (CONFORMANCE, None) if is_bare => Route::Conformance,
             (CONTENTS, None) => Route::Contents,
@@ -221,6 +227,7 @@ impl Route {
             | Route::Sandbox { query }
             | Route::Checker { query }
             | Route::Glossary { query }
+            | Route::Clients { query }
             | Route::Review { query }
             | Route::OpeningDay { query }
             | Route::Author { query }
@@ -231,7 +238,6 @@ impl Route {
             | Route::Audit
             | Route::Conformance
             | Route::Teachers
-            | Route::Clients
             | Route::Unknown { .. } => None,
         }
     }
@@ -245,6 +251,7 @@ impl Route {
         | Route::Sandbox { query }
         | Route::Checker { query }
         | Route::Glossary { query }
+        | Route::Clients { query }
         | Route::Review { query }
         | Route::OpeningDay { query }
         | Route::Segments { query } = &mut self
@@ -291,7 +298,7 @@ impl fmt::Display for Route {
             Route::Drills { slug: Some(slug), query } => write!(f, "#/{DRILLS}/{}{query}", encoded(slug)),
             Route::Author { query } => write!(f, "#/{AUTHOR}{query}"),
             Route::Teachers => write!(f, "#/{TEACHERS}"),
-            Route::Clients => write!(f, "#/{CLIENTS}"),
+            Route::Clients { query } => write!(f, "#/{CLIENTS}{query}"),
             Route::Review { query } => write!(f, "#/{REVIEW}{query}"),
             Route::OpeningDay { query } => write!(f, "#/{OPENING_DAY}{query}"),
             Route::Audit => write!(f, "#/{AUDIT}"),

@@ -23,7 +23,7 @@ pub fn real_clients(file: String) -> AnyView {
         let line = format!("{} --parts {}", words::SERVE, words::FILE_NAME);
         view! { <p>{words::SERVE_WITH_PARTS}</p>{command(&line, Some(save.into_any()))} }.into_any()
     };
-    let programs = view! { <p><a href=href(&Route::Clients)>{words::PROGRAMS}</a></p> };
+    let programs = view! { <p><a href=href(&Route::clients())>{words::PROGRAMS}</a></p> };
     view! {
         <section class="my-clients">
             <h2>{words::REAL_CLIENTS}</h2>
@@ -31,7 +31,7 @@ pub fn real_clients(file: String) -> AnyView {
             <p>{words::CONNECT}</p>
             {command(words::PRODUCE, None)}
             <p class="note">{words::CLIENT_PARTS}</p>
-            {is_reachable(&Route::Clients).then_some(programs)}
+            {is_reachable(&Route::clients()).then_some(programs)}
         </section>
     }
     .into_any()

@@ -8,19 +8,33 @@ use leptos::prelude::*;
 use web_platform::content::with_file;
 use web_platform::course::words;
 use web_platform::links::href;
-use web_platform::route::Route;
+use web_platform::query::BILLING;
+use web_platform::route::{Query, Route};
 use web_widgets::code_editor::{CodeBlock, Language};
 use web_widgets::command::{command, copy_button};
 use web_widgets::language_tabs::language_tabs;
 use web_widgets::share::download;
 
-pub(super) fn page() -> AnyView {
-    with_file(FILE, |tutorials: Arc<Vec<Tutorial>>| {
+use crate::jump_to_heading;
+
+pub(super) fn page(query: &Query) -> AnyView {
+    let opens_at_billing = query.get(BILLING).is_some();
+    with_file(FILE, move |tutorials: Arc<Vec<Tutorial>>| {
+        if opens_at_billing {
+            jump_to_heading(".clients-billing h2");
+        }
         let (tabs, chosen) = language_tabs(tutorials.iter().map(|it| it.language.clone()).collect());
+        let steps = move || {
+            let Tutorial { steps, billing, .. } = &tutorials[chosen.get()];
+            view! {
+                {steps.iter().map(step).collect_view()}
+                <div class="clients-billing">{billing.iter().map(step).collect_view()}</div>
+            }
+        };
         view! {
             <div class="clients">
                 {tabs}
-                {move || tutorials[chosen.get()].steps.iter().map(step).collect_view()}
+                {steps}
                 <p><a href=href(&Route::review())>{words::RUN_ON_MY_KAFKA}</a></p>
             </div>
         }
@@ -39,7 +53,7 @@ fn step(step: &TutorialStep) -> AnyView {
     };
     view! {
         <section>
-            <h2>{step.title.clone()}</h2>
+            <h2 tabindex="-1">{step.title.clone()}</h2>
             <p>{text.collect_view()}</p>
             {step.file.clone().map(file)}
             {step.commands.iter().map(|text| command(text, None)).collect_view()}

@@ -12,6 +12,8 @@ mod review;
 use leptos::prelude::*;
 
 use web_platform::course::words;
+use web_platform::dom::find;
+use web_platform::focus::focus_without_scrolling;
 use web_platform::late::{chunk, late_or_prerendered};
 use web_platform::route::Route;
 use web_widgets::glossary;
@@ -21,7 +23,7 @@ use web_widgets::glossary;
 pub fn ReferencePage(route: Route) -> impl IntoView {
     let (heading, lead) = match route {
         Route::Review { .. } => (words::REVIEW, words::REVIEW_LEAD),
-        Route::Clients => (words::CLIENTS, words::CLIENTS_LEAD),
+        Route::Clients { .. } => (words::CLIENTS, words::CLIENTS_LEAD),
         _ => (words::GLOSSARY, words::GLOSSARY_LEAD),
     };
     view! {
@@ -33,11 +35,22 @@ pub fn ReferencePage(route: Route) -> impl IntoView {
     }
 }
 
+/// Waits two frames, because the app first moves the focus to the page's own heading.
+fn jump_to_heading(selector: &'static str) {
+    let jump = move || {
+        if let Some(heading) = find(selector) {
+            heading.scroll_into_view();
+            focus_without_scrolling(&heading);
+        }
+    };
+    request_animation_frame(move || request_animation_frame(jump));
+}
+
 chunk! { course:
 fn late_body(route: Route) -> AnyView {
     match &route {
         Route::Glossary { query } => glossary::page(query),
-        Route::Clients => clients::page(),
+        Route::Clients { query } => clients::page(query),
         _ => review::page(route.query().cloned().unwrap_or_default()),
     }
 }

@@ -10,8 +10,7 @@ use crate::my_kafka::MyKafka;
 use web_platform::content::with_file;
 use web_platform::course::{SceneId, Stop, words};
 use web_platform::designs::of_brief;
-use web_platform::dom::find;
-use web_platform::focus::{focus, focus_without_scrolling};
+use web_platform::focus::focus;
 use web_platform::links::href;
 use web_platform::progress::{Answer, Progress};
 use web_platform::query::{DESIGN, FILES, FROM, MISSED, OWN_BRIEF, flag};
@@ -19,6 +18,8 @@ use web_platform::route::{Query, REVIEW, Route};
 use web_platform::storage::Keep;
 use web_widgets::command::{command, words as command_words};
 use web_widgets::contents::{ContinueButton, tally};
+
+use crate::jump_to_heading;
 
 const QUESTIONS_AT_A_TIME: usize = 3;
 
@@ -28,7 +29,7 @@ pub(crate) fn page(query: Query) -> AnyView {
         let (cards, commands) = (cards(&text), commands(&text));
         let (questions, shown) = (Arc::clone(&text), RwSignal::new(QUESTIONS_AT_A_TIME));
         if query.get(MISSED).is_some() {
-            request_animation_frame(|| request_animation_frame(go_to_missed));
+            jump_to_heading(".review-missed h2");
         }
         view! {
             {move || progress.next_step().map(|_| view! { <p class="review-row"><ContinueButton/></p> })}
@@ -41,14 +42,6 @@ pub(crate) fn page(query: Query) -> AnyView {
         }
         .into_any()
     })
-}
-
-/// Call it once the app has moved the focus to the page's heading.
-fn go_to_missed() {
-    if let Some(heading) = find(".review-missed h2") {
-        heading.scroll_into_view();
-        focus_without_scrolling(&heading);
-    }
 }
 
 fn cards(text: &ReviewText) -> AnyView {

@@ -46,7 +46,7 @@ pub(super) fn Program(steps: Steps, program: usize) -> impl IntoView {
         <div class="program">
             {tabs}
             {move || source()}
-            <p class="note">{words::EXCERPT}<a href=href(&Route::Clients)>{words::COMPLETE}</a></p>
+            <p class="note">{words::EXCERPT}<a href=href(&Route::clients())>{words::COMPLETE}</a></p>
         </div>
     }
 }
