@@ -15,6 +15,8 @@ from fontTools.svgLib import SVGPath
 OUT = Path(__file__).parent.parent / "web/crates/drawing/icons"
 NAMES = [
     "brush-cleaning",
+    "cloud",
+    "cloud-off",
     "database",
     "inbox",
     "link",

@@ -179,6 +179,7 @@ pub(super) mod views {
             Some(Kind::Rebalance) => "Group",
             Some(Kind::Fences) => "Fences",
             Some(Kind::Counts) => "Totals",
+            Some(Kind::Work) => "Work",
         }
     }
 

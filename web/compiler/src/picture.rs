@@ -53,6 +53,8 @@ pub enum View {
     Fences,
     /// A partition's records, their totals and the changelog of those.
     Counts,
+    /// A consumer that calls a service for each record, and what it does about a failure.
+    Work,
 }
 
 impl View {
@@ -91,6 +93,7 @@ impl View {
             View::Rebalance => Some(Kind::Rebalance),
             View::Fences => Some(Kind::Fences),
             View::Counts => Some(Kind::Counts),
+            View::Work => Some(Kind::Work),
             View::Cluster | View::Logs | View::Time => None,
         }
     }

@@ -27,7 +27,8 @@ use crate::content_tests::scenes;
 pub(super) const SIZES: [(f64, f64); 2] = [(967.0, 680.0), (390.0, 316.0)];
 
 /// Boxes that stand for no single process.
-const NO_PROCESS: [&str; 6] = ["body/metadata", "group ", "consumer group ", "share group ", "remote store", "reader"];
+const NO_PROCESS: [&str; 7] =
+    ["body/metadata", "group ", "consumer group ", "share group ", "remote store", "reader", "service/"];
 
 pub(super) struct Drawn(pub Vec<Shape>);
 
@@ -140,11 +141,12 @@ pub(super) fn unseen(action: &Action, stop: &Stop, folded: &mut FoldedRun) -> Op
 }
 
 /// Whether a wire belongs to something other than the box that it touches: a broker's leads to all controllers, and a
-/// program reads with its consumer.
+/// program reads with its consumer and writes with its producer.
 fn is_of_another(wire: &Shape, stop: &Stop) -> bool {
     match stop.picture.view {
         content::View::Quorum => wire.key.as_str().starts_with("wire/"),
         content::View::Fences => wire.key.as_str().starts_with("reads/"),
+        content::View::Work => wire.key.as_str().starts_with("writes/"),
         _ => false,
     }
 }
@@ -217,5 +219,5 @@ fn whatever_is_drawn_can_be_broken_and_then_looks_broken() {
         views.append(&mut seen);
     }
     assert!(problems.is_empty(), "{} problems: {problems:#?}", problems.len());
-    assert_eq!(views.len(), 12, "{views:?}");
+    assert_eq!(views.len(), 13, "{views:?}");
 }

@@ -77,6 +77,13 @@ pub(super) fn disagreements(stop: &Stop, folded: &mut FoldedRun) -> Vec<String> 
         Content::Queue(queue) => {
             queue.jobs.iter().all(|it| has(close_up.partition, it.offset, it.key.as_deref().unwrap_or_default()))
         }
+        Content::Work(work) => {
+            let logs = [&work.input].into_iter().chain(&work.dead_letters).chain(&work.retries);
+            let mut charges = work.service.iter().flat_map(|service| &service.charges);
+            let times = |origin| world.services().values().find_map(|it| it.served.get(origin)).map(|it| it.times);
+            logs.flat_map(|log| &log.orders).all(|it| has(it.partition, it.offset, &it.key))
+                && charges.all(|charge| times(&charge.order.origin) >= Some(charge.number))
+        }
         Content::Tiers(it) => return Vec::from_iter(close_ups::tiers(it, view).err()),
         Content::Zones(it) => return Vec::from_iter(close_ups::zones(it, view).err()),
         Content::Batches(it) => return Vec::from_iter(close_ups::batches(it, view, run).err()),

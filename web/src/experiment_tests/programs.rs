@@ -132,6 +132,10 @@ fn in_close_up(content: &Content) -> Vec<String> {
             group.members.iter().filter(|it| it.latest.is_some() || claims(it.id)).map(|it| &it.body).collect()
         }
         Content::Counts(it) => it.counter.iter().filter(|_| it.totals.iter().any(|it| it.value.is_some())).collect(),
+        Content::Work(it) => {
+            let programs = it.programs.iter().chain(&it.retrier);
+            programs.filter(|it| it.hands.iter().any(|hand| hand.order.is_some())).map(|it| &it.body).collect()
+        }
         // Half of a program that lives on is the other half's memory.
         Content::Fences(it) => {
             let split = it.programs.iter().filter(|it| is_dead(&it.reader) != is_dead(&it.writer));

@@ -110,6 +110,25 @@ fn idempotence_stops_a_retrys_double_but_not_a_successors() {
     assert!(doubles("idempotence: on", "freeze") > 0);
 }
 
+/// Charged twice, never charged, and waiting behind a bad order.
+#[test]
+fn no_way_to_treat_every_failure_alike_gets_through_an_outage_and_a_bad_order() {
+    let harm = |choice: &String| {
+        let game = super::after("failing-work", &[(&format!("failure: {choice}"), 1), ("outage", 9), ("bad", 6)]);
+        let count = |name| game.read(name).expect(name) > 0;
+        (choice.clone(), ["charged-twice", "never-charged", "behind-bad-order"].map(count))
+    };
+    let game = super::game("failing-work");
+    let dial = game.toy().controls.iter().find(|control| control.id == "failure").expect("its dial");
+    let expected = [
+        ("skip", [false, true, false]),
+        ("set aside", [false, true, false]),
+        ("retry", [true, false, true]),
+        ("crash", [true, false, true]),
+    ];
+    assert_eq!(dial.values.iter().map(harm).collect::<Vec<_>>(), expected.map(|(it, harm)| (it.to_owned(), harm)));
+}
+
 #[test]
 fn the_optional_lessons_dials_have_their_effects() {
     let both = |scene, dial, values: [&str; 2], then: (&str, i64), quantity| {

@@ -8,11 +8,13 @@ mod cluster;
 mod condition;
 mod features;
 mod groups;
+pub mod orders;
 mod partitions;
 mod quantity;
 pub mod reference;
 mod replicas;
 pub mod sends;
+mod service;
 mod tables;
 #[cfg(test)]
 mod tests;
@@ -26,6 +28,7 @@ pub use features::OfFeature;
 pub use groups::OfGroup;
 pub use quantity::{Fate, Quantity};
 pub use replicas::OfReplicas;
+pub use service::OfService;
 
 use crate::event::{Event, EventKind};
 use crate::ids::{PartitionId, Tick, TopicName};
@@ -132,7 +135,7 @@ impl Quantity {
             LogStart(_) | HighWatermark(_) | LogEnd(_) | Records(_) | End(_) | Partitions => true,
             Quantity::Readable | Position(_) | Committed(_) | Read(_) | InHand(_) | Lag(_) | Rows(_) => true,
             Acknowledged | Lost | Failed | Vanished | IsInSync(_) | Isr | Leader | Down | TakesWrites => true,
-            Quantity::OfClient(_) | Quantity::OfReplicas(_) => true,
+            Quantity::OfClient(_) | Quantity::OfReplicas(_) | Quantity::OfService(_) => true,
             Quantity::OfFeature(BelievedLeaders | CrossZoneReads | Done(_) | DroppedLate | LocalStart(_)) => true,
             Quantity::OfGroup(of) => {
                 matches!(of, OfGroup::Reader(_) | OfGroup::Owned(_) | OfGroup::Unread | OfGroup::Duplicated)

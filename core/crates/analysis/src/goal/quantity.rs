@@ -1,6 +1,6 @@
 //! Something in a run that has a number.
 
-use super::{OfClient, OfFeature, OfGroup, OfReplicas, Sight};
+use super::{OfClient, OfFeature, OfGroup, OfReplicas, OfService, Sight};
 use super::{cluster, partitions, reference, tables, transactions, words, work};
 use crate::command::Acks;
 use crate::event::Subject;
@@ -137,6 +137,7 @@ pub enum Quantity {
     Senders,
     OfFeature(OfFeature),
     OfClient(OfClient),
+    OfService(OfService),
     OfReplicas(OfReplicas),
 }
 
@@ -248,6 +249,7 @@ impl Quantity {
             Quantity::OfGroup(of) => of.read(sight),
             Quantity::OfFeature(of) => of.read(sight),
             Quantity::OfClient(of) => of.read(sight),
+            Quantity::OfService(of) => of.read(sight),
             Quantity::OfReplicas(of) => of.read(sight),
             Quantity::In(partition, quantity) => quantity.read_in(*partition, sight),
         }
@@ -401,6 +403,7 @@ impl fmt::Display for Quantity {
             Quantity::OfGroup(of) => of.fmt(f),
             Quantity::OfFeature(of) => of.fmt(f),
             Quantity::OfClient(of) => of.fmt(f),
+            Quantity::OfService(of) => of.fmt(f),
             Quantity::OfReplicas(of) => of.fmt(f),
             Quantity::In(partition, quantity) => write!(f, "{quantity}@{partition}"),
             alone => f.write_str(reference::name_of(alone)),

@@ -2,7 +2,7 @@
 //!
 //! After changing it, regenerate `docs/scripts.md`: `UPDATE_EXPECT=1 cargo test --test it manual::`.
 
-use super::{OfClient, OfFeature, OfGroup, OfReplicas, Quantity};
+use super::{OfClient, OfFeature, OfGroup, OfReplicas, OfService, Quantity};
 use crate::command::read_partition;
 use crate::ids::{
     BrokerId, ConsumerIndex, Endpoint, GroupIndex, LeaderEpoch, Names, Offset, PartitionId, ProducerIndex,
@@ -298,6 +298,18 @@ quantities! {
         "oldest-total", Consumer(OfFeature::OldestTotal),
             "The first of them, by partition, then window, then key. No value if it has none.";
         "dropped-late", None(|| OfFeature::DroppedLate), "Records that came after their window had closed.";
+    }
+    "Orders that a handler charges through a `service`" {
+        "outage", None(|| OfService::Outage), "The service's state: 0 up, 1 down, 2 not replying.";
+        "charged", None(|| OfService::Charged),
+            "Records that the service has done its work for. These counts are of partition 0 of the first such \
+             handler's topic.";
+        "charged-twice", None(|| OfService::ChargedTwice), "Those that it has done it for more than once.";
+        "never-charged", None(|| OfService::NeverCharged),
+            "The others that nobody will try again: they were skipped, or dead-lettered without matching `fail.on`.";
+        "set-aside", None(|| OfService::SetAside), "Dead letters that match `fail.on`.";
+        "behind-bad-order", None(|| OfService::BehindBadOrder),
+            "If the oldest unfinished record matches `fail.on`, the other unfinished ones. Otherwise 0.";
     }
     "Groups" {
         "reader", Partition(|id| Quantity::OfGroup(OfGroup::Reader(id))),

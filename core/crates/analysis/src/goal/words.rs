@@ -15,6 +15,7 @@ pub fn quantity(quantity: &Quantity) -> Sentence {
     match quantity {
         Quantity::OfFeature(of) => of.words(),
         Quantity::OfClient(of) => of.words(),
+        Quantity::OfService(of) => of.words(),
         Quantity::OfReplicas(of) => of.words(),
         Quantity::LogStart(id) => at(id, "'s log start"),
         Quantity::HighWatermark(id) => at(id, "'s ").span(high_watermark()),

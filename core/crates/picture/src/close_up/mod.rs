@@ -1,6 +1,6 @@
 //! One partition from up close, as plain data for drawing: as a queue of jobs, across storage tiers or zones, by its
 //! producers' batches, along one batch's route, in the page cache, or as it is counted. Lessons also look at the
-//! controllers' quorum, a group's rebalances, and the fences of exactly-once.
+//! controllers' quorum, a group's rebalances, the fences of exactly-once, and work that fails.
 //!
 //! Each also shows a world without its feature, so that the two can stand side by side.
 
@@ -17,6 +17,7 @@ mod route;
 mod switch;
 mod tiers;
 mod wiring;
+mod work;
 mod zones;
 
 pub use crate::narration::size;
@@ -36,12 +37,14 @@ pub use route::{Hop, Route, Stamp};
 pub use switch::Switch;
 pub use tiers::{Reader, Segment, Shelf, Tiers};
 pub use wiring::Wiring;
+pub use work::{Charge, ChargeFault, Hand, HandState, Order, OrderLog, Work, WorkProgram, WorkService};
 pub use zones::{Flow, Resident, Tail, Zone, Zones};
 
 use crate::cast::Cast;
 use crate::cluster::{Entity, Fold, Health, Note, ReplicaRole, Source, Target, Tone, metadata};
 use crate::command::Link;
 use crate::event::Event;
+use crate::goal::orders::input_partition;
 use crate::ids::{BrokerId, Endpoint, GroupIndex, Offset, PartitionId, Tick};
 use crate::mentions::Mentions;
 use crate::narration::sentence_case;
@@ -61,6 +64,7 @@ pub enum Kind {
     Rebalance,
     Fences,
     Counts,
+    Work,
 }
 
 /// What a close-up shows. `None` means the first there is.
@@ -129,6 +133,7 @@ pub enum Content {
     Rebalance(Rebalance),
     Fences(Box<Fences>),
     Counts(Box<Counts>),
+    Work(Box<Work>),
 }
 
 /// A box that can be selected.
@@ -268,7 +273,8 @@ impl CloseUp {
         now: Tick,
         (events, step_start): (&[Arc<Event>], usize),
     ) -> Self {
-        let partition = focus.partition.or_else(|| world.partitions_of_users().first().copied());
+        let usual = if focus.kind == Kind::Work { input_partition(world) } else { None };
+        let partition = focus.partition.or(usual).or_else(|| world.partitions_of_users().first().copied());
         let (view, now) = (world.partition(partition.unwrap_or(PartitionId::FIRST)), now.max(world.tick));
         let scene = Scene { world, view, fold, now, events, step_start };
         let content = match focus.kind {
@@ -282,6 +288,7 @@ impl CloseUp {
             Kind::Rebalance => Content::Rebalance(scene.rebalance()),
             Kind::Fences => Content::Fences(Box::new(scene.fences())),
             Kind::Counts => Content::Counts(Box::new(scene.counts())),
+            Kind::Work => Content::Work(Box::new(scene.work())),
         };
         let caption = match &content {
             Content::Quorum(quorum) => quorum.caption(),
@@ -295,6 +302,7 @@ impl CloseUp {
             Content::Rebalance(group) => group.caption(),
             Content::Fences(fences) => fences.caption(),
             Content::Counts(counts) => counts.caption(),
+            Content::Work(work) => work.caption(),
         };
         let writer = world.producers.keys().next().map(|id| scene.body(*id));
         CloseUp {
@@ -325,6 +333,7 @@ impl CloseUp {
             Content::Rebalance(group) => group.describe(),
             Content::Fences(fences) => fences.describe(),
             Content::Counts(counts) => counts.describe(),
+            Content::Work(work) => work.describe(),
         };
         self.cast.caption(lines.join("\n"))
     }

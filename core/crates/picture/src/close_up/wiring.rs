@@ -50,6 +50,9 @@ impl Scene<'_> {
             Content::Counts(counts) => {
                 partitions.extend(counts.changelog_partition.into_iter().chain(counts.results.iter().map(|it| it.0)));
             }
+            Content::Work(work) => {
+                partitions.extend(work.dead_letters.iter().chain(&work.retries).map(|log| log.partition));
+            }
             _ => {}
         }
         let nodes = (world.brokers.keys().copied().map(Endpoint::from))

@@ -196,6 +196,8 @@ pub enum Site {
     /// The first broker that doesn't.
     Follower,
     Broker(u8),
+    /// What the readers call.
+    Service,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -60,6 +60,8 @@ pub enum Icon {
     Group,
     Transaction,
     Store,
+    Service,
+    ServiceDown,
 }
 
 impl Icon {
@@ -75,6 +77,8 @@ impl Icon {
             Icon::Group => include_str!("../../icons/users.path"),
             Icon::Transaction => include_str!("../../icons/link.path"),
             Icon::Store => include_str!("../../icons/database.path"),
+            Icon::Service => include_str!("../../icons/cloud.path"),
+            Icon::ServiceDown => include_str!("../../icons/cloud-off.path"),
             Icon::Frozen => include_str!("../../icons/snowflake.path"),
         }
     }

@@ -71,6 +71,7 @@ fn tone(site: Site) -> &'static str {
         Site::Writer => "cv-producer",
         Site::Logs | Site::Leader | Site::Follower | Site::Broker(_) => "cv-leading",
         Site::Readers => "cv-consumer",
+        Site::Service => "cv-server",
         Site::Link => "high-watermark",
     }
 }

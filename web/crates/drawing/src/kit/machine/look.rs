@@ -20,6 +20,8 @@ pub enum Kind {
     Controller,
     /// A database, or the remote store.
     Store,
+    /// Someone else's, which a handler calls.
+    Service,
 }
 
 /// What it is doing, as far as the picture is about that.
@@ -93,13 +95,14 @@ impl Machine {
             (_, Duty::Usual, Kind::Producer) => "cv-producer",
             (_, Duty::Usual, Kind::Consumer) => "cv-consumer",
             (_, Duty::Usual, Kind::Group) => "cv-group",
-            (_, Duty::Usual, Kind::Broker | Kind::Controller | Kind::Store) => "cv-server",
+            (_, Duty::Usual, Kind::Broker | Kind::Controller | Kind::Store | Kind::Service) => "cv-server",
         }
     }
 
     #[must_use]
     pub fn icon(self) -> Icon {
         match (self.health, self.kind) {
+            (Health::Crashed | Health::Stopped, Kind::Service) => Icon::ServiceDown,
             (Health::Crashed | Health::Stopped, _) => Icon::Stopped,
             (Health::Frozen, _) => Icon::Frozen,
             (_, Kind::Producer) => Icon::Producer,
@@ -108,6 +111,7 @@ impl Machine {
             (_, Kind::Broker) => Icon::Broker,
             (_, Kind::Controller) => Icon::Controller,
             (_, Kind::Store) => Icon::Store,
+            (_, Kind::Service) => Icon::Service,
         }
     }
 

@@ -1,6 +1,6 @@
 //! Close-ups of one partition, for lessons and the sandbox: as a `queue`, across storage `tiers` or `zones`, by its
 //! producers' `batches`, along one batch's `route`, in the page `cache`, or as `counts`. Lessons also have the
-//! controllers' `quorum`, a group's `rebalance` and the `fences` of exactly-once.
+//! controllers' `quorum`, a group's `rebalance`, the `fences` of exactly-once and `work` that fails.
 //!
 //! Each turns its frame into a `drawing` that is made of the kit's parts. In a box that is too low for it, it is
 //! laid out again: see `tight`.
@@ -27,6 +27,7 @@ mod tight;
 mod toy;
 mod view;
 mod ways;
+mod work;
 mod zones;
 
 #[cfg(not(target_family = "wasm"))]
@@ -62,6 +63,7 @@ fn draw(close_up: &CloseUp, blank: Drawing, spare: f64) -> Drawing {
         Content::Rebalance(group) => rebalance::draw(group, blank, spare),
         Content::Fences(fences) => fences::draw(fences, blank),
         Content::Counts(counts) => counts::draw(counts, blank, spare),
+        Content::Work(work) => work::draw(work, blank, spare),
     };
     let drawing = drawing.with_other_seats().with_faults();
     if drawing.is_lesson { drawing.with_subject() } else { drawing }
@@ -94,7 +96,8 @@ impl Boxed<'_> {
 
     fn draw(self, Fit { tightness, scale, spare }: Fit) -> Drawing {
         let room = self.room(scale);
-        let blank = Drawing::blank(self.close_up, point(room.x.min(WIDTH_MAX), room.y), tightness, self.is_lesson);
+        let widest = if matches!(self.close_up.content, Content::Work(_)) { work::WIDTH_MAX } else { WIDTH_MAX };
+        let blank = Drawing::blank(self.close_up, point(room.x.min(widest), room.y), tightness, self.is_lesson);
         Drawing {
             scale,
             ..draw(
@@ -119,6 +122,7 @@ impl Boxed<'_> {
         let narrowest = match &self.close_up.content {
             _ if width_px < queue::ONE_ROW_WIDTH => 400.0,
             Content::Fences(fences) => fences::width_wanted(fences),
+            Content::Work(_) => work::WIDTH_WANTED,
             _ => queue::ONE_ROW_WIDTH,
         };
         let largest = if tightness == Tightness::Full { (width_px / narrowest).min(height_px / natural) } else { 1.0 };

@@ -60,7 +60,7 @@ impl Drawing {
     }
 
     /// Makes a worrying status in a band stand out.
-    fn with_alert(&self, it: &Body, mut band: Shape) -> Shape {
+    pub(super) fn with_alert(&self, it: &Body, mut band: Shape) -> Shape {
         for note in band.lines_mut().filter(|line| line.style == TextStyle::Small) {
             note.class = machine::note_class(self.marked(it).tone);
         }

@@ -18,6 +18,8 @@ use crate::paint::text::{self, elide, width_px, wrap};
 const TITLE_PX: f64 = 34.0;
 /// The line above the lanes, which says "now".
 const AXIS_PX: f64 = 16.0;
+/// Both of those in one.
+const BRIEF_TITLE_PX: f64 = 21.0;
 const LINE_PX: f64 = 17.0;
 const GAP: f64 = 8.0;
 /// Half of "now", which is centred on the lanes' end.
@@ -46,13 +48,20 @@ struct Density {
     polls_px: f64,
     /// Without this row, a member has no heading either, and its lanes carry its name.
     holdings_px: Option<f64>,
+    /// The title shares the line of "now", and there are no sentences.
+    is_brief: bool,
 }
 
 /// The richest first.
 const DENSITIES: [Density; 3] = [
-    Density { lane_px: 38.0, polls_px: 18.0, holdings_px: Some(20.0) },
-    Density { lane_px: 24.0, polls_px: 12.0, holdings_px: Some(16.0) },
-    Density { lane_px: 22.0, polls_px: 6.0, holdings_px: None },
+    Density { lane_px: 38.0, polls_px: 18.0, holdings_px: Some(20.0), is_brief: false },
+    Density { lane_px: 24.0, polls_px: 12.0, holdings_px: Some(16.0), is_brief: false },
+    Density { lane_px: 22.0, polls_px: 6.0, holdings_px: None, is_brief: false },
+];
+/// For a card that shares its box with a picture.
+const BRIEF_DENSITIES: [Density; 2] = [
+    Density { lane_px: 28.0, polls_px: 12.0, holdings_px: Some(16.0), is_brief: true },
+    Density { lane_px: 22.0, polls_px: 6.0, holdings_px: None, is_brief: true },
 ];
 
 /// Maps the chart's window onto the lanes' width.
@@ -82,6 +91,14 @@ impl ChartCard {
         cards.find(|card| card.bounds.height <= place.area.height).unwrap_or_else(|| Sheet::draw(chart, place, leanest))
     }
 
+    /// The richest card that isn't higher than the area, if there is one.
+    #[must_use]
+    pub fn within(chart: &ConsumerChart, area: Bounds) -> Option<Self> {
+        let ([richer @ .., _], place) = (DENSITIES, ChartBox { area, control_px: 0.0 });
+        let mut cards = richer.into_iter().chain(BRIEF_DENSITIES).map(|density| Sheet::draw(chart, place, density));
+        cards.find(|card| card.bounds.height <= area.height)
+    }
+
     /// For a card at the origin.
     #[must_use]
     pub fn to_svg(&self, label: &str) -> String {
@@ -108,19 +125,22 @@ impl<'a> Sheet<'a> {
         let names = chart.members.iter().flat_map(|member| lane_names(member, density));
         let names_px = names.chain([POLLS.into(), OWNS.into()]).map(|name| width_px(&name, TextStyle::Small));
         let left = inner.x + names_px.fold(0.0, f64::max).min(NAME_SHARE_MAX * inner.width).ceil() + GAP;
-        let next = rect(left, area.y + TITLE_PX + AXIS_PX, inner.right() - OVERHANG - left, 0.0);
+        let heading_px = if density.is_brief { BRIEF_TITLE_PX } else { TITLE_PX + AXIS_PX };
+        let next = rect(left, area.y + heading_px, inner.right() - OVERHANG - left, 0.0);
         let px_per_ms = next.width / (chart.window.end.0 - chart.window.start.0).max(1) as f64;
         let scale = TimeScale { start: chart.window.start, left, px_per_ms };
         let mut sheet = Sheet { chart, density, inner, next, scale, shapes: Vec::new() };
 
         let title = elide(&chart.title(), TextStyle::Bold, inner.width - control_px);
-        sheet.write("title".into(), area.y + 22.0, title, TextStyle::Bold, "");
+        sheet.write("title".into(), area.y + if density.is_brief { 17.0 } else { 22.0 }, title, TextStyle::Bold, "");
         for member in &chart.members {
             sheet.add_member(member);
         }
         sheet.add_axis(next.y);
-        sheet.add_sentences();
-        let bounds = Bounds { height: sheet.next.y + padding - area.y, ..area };
+        if !density.is_brief {
+            sheet.add_sentences();
+        }
+        let bounds = Bounds { height: sheet.next.y + if density.is_brief { 7.0 } else { padding } - area.y, ..area };
         let ground = Shape::new("card".into(), Point::default(), "");
         sheet.shapes.insert(0, ground.rect(grow(bounds, -0.5), machine::RADIUS, "chart-card"));
         ChartCard { bounds, shapes: sheet.shapes }
@@ -178,18 +198,27 @@ impl<'a> Sheet<'a> {
         let present = label(x, baseline, NOW.to_owned(), "quiet").centred();
         let past = label(self.scale.left, baseline, ago(now.0 - window.start.0), "quiet");
         let mut shape = Shape::new("axis".into(), Point::default(), "");
-        if !text::bounds(&past).overlaps(grow(text::bounds(&present), GAP)) {
-            shape = shape.text(past);
-        }
         if *now <= window.end {
-            shape = shape.path(Path::at(x, top).vertical_to(self.next.y + 3.0), "chart-now").text(present);
+            shape = shape.path(Path::at(x, top).vertical_to(self.next.y + 3.0), "chart-now");
+        }
+        for line in [present, past].into_iter().skip(usize::from(*now > window.end)) {
+            let taken = self.shapes.first().into_iter().chain([&shape]).flat_map(Shape::text_bounds);
+            let area = text::bounds(&line);
+            if { taken }
+                .all(|(_, other)| !other.overlaps(Bounds { x: area.x - GAP, width: area.width + 2.0 * GAP, ..area }))
+            {
+                shape = shape.text(line);
+            }
         }
         self.shapes.push(shape);
     }
 
     fn add_sentences(&mut self) {
         let is_overdue = self.chart.longest_gap().is_some_and(|(_, gap)| gap.is_overdue());
-        let (sentences, width) = (self.chart.poll_sentences(), self.inner.width);
+        let (mut sentences, width) = (self.chart.poll_sentences(), self.inner.width);
+        if width_px(&sentences.join(" "), TextStyle::Small) <= width {
+            sentences = vec![sentences.join(" ")];
+        }
         self.next.y += 5.0;
         for (index, line) in sentences.iter().flat_map(|it| wrap(it, TextStyle::Small, width)).enumerate() {
             self.next.y += LINE_PX;

@@ -92,6 +92,7 @@ pub(crate) fn tether((index, seat): (usize, Bounds), site: Site, host: Bounds, r
     let class = match site {
         Site::Writer | Site::Link => "cv-producer",
         Site::Readers => "cv-consumer",
+        Site::Service => "cv-server",
         Site::Logs | Site::Leader | Site::Follower | Site::Broker(_) => "cv-leading",
     };
     let (shape, y) = (Shape::new(format!("control-line/{index}"), Point::default(), class), row.center().y);

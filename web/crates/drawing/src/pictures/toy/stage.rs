@@ -60,7 +60,7 @@ pub(super) fn seat_controls(toy: &Toy, is_own: &dyn Fn(usize, &Control) -> bool,
     for (index, control) in toy.controls.iter().enumerate().filter(|(index, control)| is_own(*index, control)) {
         let host = match control.on {
             Site::Writer => writer.clone(),
-            Site::Readers => reader.clone(),
+            Site::Readers | Site::Service => reader.clone(),
             Site::Link if has_flanks => continue,
             Site::Logs if is_replicated => None,
             Site::Logs | Site::Link => last.clone(),
