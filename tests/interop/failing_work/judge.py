@@ -29,8 +29,10 @@ def all_faults(trial: Trial) -> Iterator[str]:
     first = bad_records(trial)
     yield "bad records are in the dead letters"
     members = trial.members()
-    lost_reply(trial)
-    yield "a lost reply and a repeated order charged nobody twice"
+    brief_failures(trial)
+    yield "after a lost reply and a single 503, each order was charged once"
+    repeated_order(trial)
+    yield "an order that was sent twice was charged once"
     yield outage(trial, members)
     rebalance(trial)
     yield "it lost a waiting partition to a second instance, and got it back"
@@ -57,10 +59,20 @@ def bad_records(trial: Trial) -> subprocess.Popen:
     return process
 
 
-def lost_reply(trial: Trial) -> None:
+def brief_failures(trial: Trial) -> None:
+    """The orders behind each failure would work at once, which catches a consumer that goes on without rewinding."""
     trial.api.mode = "lose-reply"
     trial.send(1, b"order-5 eve 30")
-    # A producer's retry: the same order, at another offset.
+    trial.wait("it calls the API", lambda: b"order-5 eve 30" in trial.api.charges)
+    trial.send(1, b"order-6 eve 15")
+    trial.api.refuse_once = b"order-7 ada 10"
+    for order in [b"order-7 ada 10", b"order-8 bo 20", b"order-9 cy 30"]:
+        trial.send(0, order)
+    wait_for_commits(trial)
+
+
+def repeated_order(trial: Trial) -> None:
+    """A producer's retry puts the same order at another offset, so the key can't come from the offset."""
     trial.send(1, b"order-4 dee 40")
     wait_for_commits(trial)
 
@@ -68,9 +80,10 @@ def lost_reply(trial: Trial) -> None:
 def outage(trial: Trial, members: dict[str, set[int]]) -> str:
     """Leaves the API down."""
     trial.api.mode = "down"
-    for number in range(6, 12):
+    earlier_calls = len(trial.api.calls)
+    for number in range(10, 16):
         trial.send(number % 2, f"order-{number} ada {number}".encode())
-    trial.wait("it calls the API", lambda: any(call.status == 503 for call in trial.api.calls))
+    trial.wait("it calls the API", lambda: len(trial.api.calls) > earlier_calls)
     length_s = trial.program.poll_interval_s * 1.4
     end = time.monotonic() + length_s
 
@@ -99,12 +112,12 @@ def rebalance(trial: Trial) -> None:
 def kill(trial: Trial, process: subprocess.Popen) -> subprocess.Popen:
     members = trial.members()
     trial.api.mode = "lose-reply"
-    trial.send(0, b"order-12 bo 20")
-    trial.wait("it calls the API", lambda: b"order-12 bo 20" in trial.api.charges)
+    trial.send(0, b"order-16 bo 20")
+    trial.wait("it calls the API", lambda: b"order-16 bo 20" in trial.api.charges)
     trial.kill(process)
     killed_at = time.monotonic()
     for partition in PARTITIONS:
-        trial.send(partition, f"order-{13 + partition} cy 25".encode())
+        trial.send(partition, f"order-{17 + partition} cy 25".encode())
     restarted = trial.start()
     trial.wait("the killed member's session ends", lambda: members.keys().isdisjoint(trial.members()))
     if time.monotonic() - killed_at > SESSION_MAX_S:

@@ -63,6 +63,10 @@ MUTATIONS = [
         "Python": ("consumer.pause([here])", ""),
         "Java": ("consumer.pause(List.of(partition));", ""),
     }, ("lab",)),
+    Mutation("rewind", "was committed, but never charged", {
+        "Python": ("consumer.seek(here)", ""),
+        "Java": ("consumer.seek(partition, record.offset());", ""),
+    }, ("lab",)),
     Mutation("confirmation", "'?!' was committed, but isn't in the dead letters", {
         "Python": ("producer.flush()", "errors.append(None)"),
         "Java": ("producer.send(letter).get();", "producer.send(letter);"),

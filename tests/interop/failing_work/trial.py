@@ -56,7 +56,6 @@ class Record:
 class Call:
     at: float
     body: bytes
-    status: int | None
 
 
 class QuietHandler(Handler):
@@ -69,11 +68,14 @@ class WatchedApi(CardApi):
         super().__init__(0)
         self.RequestHandlerClass = QuietHandler
         self.calls: list[Call] = []
+        self.refuse_once: bytes | None = None
 
     def charge(self, body: bytes, key: str | None) -> int | None:
-        status = super().charge(body, key)
-        self.calls.append(Call(time.monotonic(), body, status))
-        return status
+        self.calls.append(Call(time.monotonic(), body))
+        if body == self.refuse_once:
+            self.refuse_once = None
+            return 503
+        return super().charge(body, key)
 
 
 class Trial(ExitStack):
