@@ -20,7 +20,8 @@ export const TIMEOUT_MS = Number(process.env.LAB_TIMEOUT_MS || 180_000);
 
 /** The course's scenes in order. Scene 09 is the canvas, which has no content folder. */
 export const SCENES = [...readdirSync(join(ROOT, "web/content")).filter((name) => /^\d/.test(name)), "09"].sort();
-export const OPTIONAL_LESSONS = ["share-groups", "tiered-storage", "follower-reads", "why-fast", "streams-and-tables"];
+export const OPTIONAL_LESSONS =
+  ["failing-work", "share-groups", "tiered-storage", "follower-reads", "why-fast", "streams-and-tables"];
 /** Everything that has an opener, steps and a card. */
 export const LESSONS = [...SCENES.filter((scene) => scene !== "09"), ...OPTIONAL_LESSONS];
 /** Every page: its route without "#/", which is also its folder on the hosted site. */

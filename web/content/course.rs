@@ -15,8 +15,8 @@ pub const PATHS: [Path; 3] = [
     Path {
         id: "developer",
         name: "For application developers",
-        about: "Seven scenes and a drill, on keys, offsets, groups and transactions. It skips the brokers' internals.",
-        slugs: Some("01 01a 02 02a 03 07 late-invoices 08"),
+        about: "Seven scenes, a lesson and a drill, on keys, offsets, groups, failing work and transactions.",
+        slugs: Some("01 01a 02 02a 03 07 failing-work late-invoices 08"),
     },
     Path {
         id: "operator",
@@ -147,7 +147,8 @@ pub const SUGGESTIONS: [(&str, &str, &str); 6] = [
     ("#/clients", CLIENTS, "Run complete programs in Python or Java against the lab's brokers."),
 ];
 /// A sentence about each optional lesson, in their order.
-pub const ABOUT_OPTIONAL: [&str; 5] = [
+pub const ABOUT_OPTIONAL: [&str; 6] = [
+    "Write a consumer that survives bad records, outages and lost replies.",
     "Let many workers share one partition, and give up its order.",
     "Keep more history than fits on your brokers.",
     "Cut the cost of traffic between zones.",

@@ -1,7 +1,7 @@
 //! The gallery of figures. Other people's pages link to these figures' stills, so a step that is listed here stays.
 
 /// Each lesson's best steps.
-pub(super) const FIGURES: [(&str, &[&str]); 17] = [
+pub(super) const FIGURES: [(&str, &[&str]); 18] = [
     ("01", &["second", "cluster"]),
     ("01a", &["more"]),
     ("02", &["two-readers", "fold"]),
@@ -14,6 +14,7 @@ pub(super) const FIGURES: [(&str, &[&str]); 17] = [
     ("06", &["two-histories", "stamp"]),
     ("07", &["eager", "cooperative"]),
     ("08", &["sequence", "transaction"]),
+    ("failing-work", &["pause", "key"]),
     ("share-groups", &["locks"]),
     ("tiered-storage", &["copy"]),
     ("follower-reads", &["redirect"]),

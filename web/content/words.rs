@@ -149,6 +149,20 @@ pub mod program {
     pub const SOURCE: &str = "The program";
     pub const EXCERPT: &str = "This is an excerpt. ";
     pub const COMPLETE: &str = "Get complete programs";
+    pub const NEW: &str = "new";
+    pub const DISCARDED: &str = "not in the final program";
+    pub const DOWNLOAD: &str = "Get the whole program";
+}
+
+/// What is said about a choice of what a program should do.
+pub mod choice {
+    pub const RIGHT: &str = "Right, that works.";
+    pub const WRONG: &str = "No, that isn\u{2019}t the best choice.";
+    pub const SEE_RIGHT: &str = "See what works";
+
+    pub fn right_choice(label: &str) -> String {
+        format!("The best choice is \u{201c}{label}\u{201d}.")
+    }
 }
 
 /// A batch that can be changed.

@@ -35,10 +35,15 @@ fn a_question_whose_subject_or_answer_has_changed_has_a_new_revision() {
         let run = Arc::new(Run::play(&Script::parse(&scene.script).script));
         for step in &scene.beats {
             let Some(ask) = &step.ask else { continue };
-            let quantity = Quantity::parse(&ask.subject).unwrap();
-            let answer = quantity.read(&Sight::new(&run, step.pictures[step.text.len()].moments.end)).unwrap();
+            let answer = match Quantity::parse(&ask.subject) {
+                Some(quantity) => {
+                    let answered = Sight::new(&run, step.pictures[step.text.len()].moments.end);
+                    quantity.format_value(quantity.read(&answered).unwrap())
+                }
+                None => (1 + ask.choices.iter().position(|choice| choice.is_right()).unwrap()).to_string(),
+            };
             let start = format!("{}/{}\t{}\t", scene.slug, step.id, ask.revision);
-            let row = run.end().names().resolve(format!("{start}{}\t{}", ask.subject, quantity.format_value(answer)));
+            let row = run.end().names().resolve(format!("{start}{}\t{answer}", ask.subject));
             if Vec::from_iter(released.lines().filter(|row| row.starts_with(&start))) != [&row] {
                 unlisted.push(row);
             }

@@ -14,6 +14,7 @@ use kafka_lab_sim::timeline::Run;
 
 use serde::de::DeserializeOwned;
 
+use crate::choice_tests::choice_run;
 use kafka_lab_analysis::summary::Summary;
 use web_lesson::question::stage_question;
 use web_lesson::score::{figures, has_score};
@@ -153,7 +154,11 @@ fn every_sentence_stands_beside_its_picture() {
             told.push_str(&format!("== {}\n", beat.id));
             for (index, (piece, sight)) in stops(&run, &scene, place).iter().enumerate() {
                 if let Some(ask) = beat.ask.as_ref().filter(|_| index == beat.text.len()) {
-                    told.push_str(&question_in_words(&run, ask, &stops(&run, &scene, place)[index - 1].1, sight));
+                    let asked = &stops(&run, &scene, place)[index - 1].1;
+                    told.push_str(&match ask.choices.is_empty() {
+                        true => question_in_words(&run, ask, asked, sight),
+                        false => choices_in_words(&scene, place, ask, asked),
+                    });
                 }
                 for block in &piece.blocks {
                     let spans = match block {
@@ -201,6 +206,20 @@ fn picture_in_words(run: &Arc<Run>, picture: &PictureText, terms: Terms, asking:
     let description = if has_score(picture) { format!("Score: {score}.\n{description}") } else { description };
     let text = format!("[{:?}: {}]\n{}\n{caption}", picture.view, picture.subjects.join(", "), description.trim_end());
     format!("{}\n\n", text.trim_end())
+}
+
+/// Each wrong choice with the picture that its run ends on.
+fn choices_in_words(scene: &SceneText, step: usize, ask: &Ask, asked: &Sight) -> String {
+    let mut told = format!("? {}\n", in_words(&ask.question, asked));
+    for choice in &ask.choices {
+        let Some(commands) = &choice.commands else { continue };
+        let (run, picture) = choice_run(scene, step, commands);
+        let picture = PictureText { caption: Some(choice.caption.clone()), ..picture };
+        told.push_str(&format!("! {}: {}\n", choice.label, in_words(&choice.told, asked)));
+        told.push_str(&picture_in_words(&run, &picture, scene.beats[step].terms, false));
+    }
+    let right = ask.choices.iter().find(|choice| choice.is_right()).expect("the compiler found it");
+    format!("{told}= {}\n", right.label)
 }
 
 fn question_in_words(run: &Run, ask: &Ask, asked: &Sight, answered: &Sight) -> String {
@@ -458,7 +477,9 @@ fn each_scene_takes_six_to_eight_minutes_and_an_optional_lesson_about_five() {
     let minutes: Vec<(String, u32)> = scenes().into_iter().map(|scene| (scene.slug, scene.minutes)).collect();
     let course = minutes.iter().filter(|(slug, _)| SceneId::from_slug(slug).is_some_and(|id| id.offset().is_some()));
     assert!(course.clone().count() > 0 && course.clone().all(|(_, minutes)| (6..=8).contains(minutes)), "{minutes:?}");
-    assert!(minutes.iter().all(|(slug, minutes)| !is_optional(slug) || (4..=6).contains(minutes)), "{minutes:?}");
+    // One lesson writes a whole program.
+    let allowed = |slug: &str| if slug == "failing-work" { 11..=13 } else { 4..=6 };
+    assert!(minutes.iter().all(|(slug, minutes)| !is_optional(slug) || allowed(slug).contains(minutes)), "{minutes:?}");
 }
 
 /// Nouns and numbers of the prose that mean nothing until they have been explained.

@@ -80,9 +80,10 @@ test("a shorter route leads from scene to scene, through its drill, to the last 
   const page = await open("#/contents");
   await page.getByRole("button", { name: "For application developers" }).click();
   await page.locator(".contents").getByRole("link", { name: "invoices are late" }).waitFor();
-  await reload(page, { finished: "01 01a 02 02a 03 07", drills: "late-invoices" });
+  await reload(page, { finished: "01 01a 02 02a 03 07 failing-work", drills: "late-invoices" });
   assert.equal(await page.locator(".contents .primary").getAttribute("href"), "#/08");
-  for (const [scene, next] of [["03", "07"], ["07", "drills/late-invoices"], ["08", "review"]]) {
+  const ways = [["03", "07"], ["07", "failing-work"], ["failing-work", "drills/late-invoices"], ["08", "review"]];
+  for (const [scene, next] of ways) {
     await goToStep(page, `#/${scene}/card`);
     assert.equal(await page.locator(".beat-controls .primary").getAttribute("href"), `#/${next}`);
   }

@@ -4,7 +4,7 @@ import { test } from "node:test";
 
 import { OPTIONAL_LESSONS, closeClean, useLab } from "../harness.mjs";
 import { handle, onCard } from "../support/actions.mjs";
-import { goToStep, readOn, stepRoutes } from "../support/steps.mjs";
+import { goToQuestion, goToStep, readOn, stepRoutes } from "../support/steps.mjs";
 
 const lab = await useLab();
 const open = (route) => lab.open(route, { reducedMotion: true, inside: false });
@@ -42,7 +42,7 @@ test("the package builder lists them apart from the scenes", async () => {
   await page.getByRole("group", { name: "Scenes", exact: true }).getByLabel("Select all").check();
   await page.locator(".package summary", { hasText: "Optional lessons" }).click();
   for (const slug of OPTIONAL_LESSONS) await page.locator(`[value="${slug}"]:not(:checked)`).click();
-  await page.getByText("17 items count").waitFor();
+  await page.getByText("18 items count").waitFor();
   await closeClean(page);
 });
 
@@ -60,5 +60,22 @@ test("a count is crashed and restored by hand, and a longer grace period catches
   await shows("0:20 (dropped)");
   await page.getByRole("group", { name: "Grace period" }).getByRole("button", { name: "120 s" }).click();
   await shows("minute 0 has 4 (closes at 3:00)");
+  await closeClean(page);
+});
+
+test("a wrong choice plays its own run beside its code, and the lesson goes on with the right one", async () => {
+  const page = await open("#/07/stuck");
+  await page.locator("#beat-pause").waitFor();
+  const caption = (text) => page.locator(".stage-column").getByText(text).first().waitFor();
+  await goToQuestion(page);
+  await page.getByRole("button", { name: "Pause, and keep polling", exact: true }).click();
+  await page.getByRole("button", { name: "Check answer" }).click();
+  await page.locator(".choice-result", { hasText: "already polled" }).waitFor();
+  await page.locator(".program-line.is-discarded", { hasText: "pauseWithoutRewinding" }).waitFor();
+  await caption("which was never charged");
+  await page.getByRole("link", { name: "See what works" }).click();
+  await page.locator(".program-line.is-new", { hasText: "pauseAndRewind" }).waitFor();
+  await caption("charged Eve once");
+  assert.match(await page.locator(".program-line.runs").innerText(), /consumer\.poll/);
   await closeClean(page);
 });

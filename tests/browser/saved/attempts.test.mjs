@@ -85,6 +85,9 @@ for (const [name, { attempts, suspendData, total }] of everyNth(2, Object.entrie
   });
 }
 
+/** An attempt that stopped at a step which has left its scene resumes at the one that took its place. */
+const SUCCESSORS = { stuck: "frozen" };
+
 for (const release of ["e5477b67", "81ff04e5"]) {
   const { course, learners } = sampleJson(`attempts/${release}`);
   for (const [turn, [name, { attempts, cmi, total }]] of Object.entries(learners).entries()) {
@@ -94,8 +97,9 @@ for (const release of ["e5477b67", "81ff04e5"]) {
       assert.deepEqual(record.total(), total);
       for (const item of everyNth(12, course.items, 5 * turn)) {
         const saved = attempts[item.id];
+        const step = saved.attempt.split(";")[2];
         const { page } = await resume(t, `scene="${item.id}" panels="prose"`, record.attempt(item));
-        await lastMessage(page, "state", { beat: saved.attempt.split(";")[2] });
+        await lastMessage(page, "state", { beat: SUCCESSORS[step] ?? step });
         const report = await lastMessage(page, "attempt");
         assert.ok(share(report) >= share(saved) && report.complete >= saved.complete && report.passed >= saved.passed,
           JSON.stringify({ saved, report }));

@@ -64,6 +64,9 @@ export async function readOn(page, press = click, answer = showAnswer) {
       await partsLoaded(page);
       await goToQuestion(page, press);
       await answer(page, press);
+      await page.locator(".beat.open .verdict").waitFor({ state: "attached" });
+      // A wrong choice plays its own run, and the lesson waits.
+      if (await page.locator(".choice-result").count() > 0) await press(continueControl(page));
       // The next paragraph starts by itself, but counts as unread until its first event is shown.
       await page.waitForFunction(() => document.querySelector(".beat.open .verdict")
         && !document.querySelector(".beat.open .ask + .piece.to-come"));

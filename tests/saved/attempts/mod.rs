@@ -2,6 +2,9 @@
 
 use std::collections::BTreeMap;
 
+/// Its address leads to another lesson, as the tests of `Route` check.
+const MOVED: (&str, &str) = ("07", "stuck");
+
 #[test]
 fn every_released_step_still_exists() {
     let steps = |file| serde_json::from_str::<BTreeMap<String, String>>(&super::sample(file)).unwrap();
@@ -10,7 +13,7 @@ fn every_released_step_still_exists() {
         // All of a scene's myths make up one step.
         let text = ["prose.md", "practice.md"].map(read).concat().replace("{#myth-", "{#myths ");
         // The compiler gives every scene a card.
-        for id in ids.split(' ').filter(|id| *id != "card") {
+        for id in ids.split(' ').filter(|id| *id != "card" && (scene.as_str(), *id) != MOVED) {
             assert!(['}', ' '].iter().any(|end| text.contains(&format!("{{#{id}{end}"))), "{scene}/{id} is gone");
         }
     }

@@ -4,6 +4,7 @@
 //! comes from a run. The crate has no file access and no user interface, so it also runs in a browser. `web/pack` feeds
 //! it the repository's scenes.
 
+pub mod activity;
 pub mod catalogue;
 pub mod clients;
 mod compile;
@@ -33,5 +34,5 @@ pub use noun::noun_class;
 pub use sources::Sources;
 
 /// The slugs of the lessons that follow the course without being part of it, in their order.
-pub const OPTIONAL_LESSONS: [&str; 5] =
-    ["share-groups", "tiered-storage", "follower-reads", "why-fast", "streams-and-tables"];
+pub const OPTIONAL_LESSONS: [&str; 6] =
+    ["failing-work", "share-groups", "tiered-storage", "follower-reads", "why-fast", "streams-and-tables"];

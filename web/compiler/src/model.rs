@@ -4,6 +4,7 @@ use kafka_lab_analysis::goal::{Quantity, Sight};
 use kafka_lab_picture::frame::Terms;
 use serde::{Deserialize, Serialize};
 
+use crate::activity::Activity;
 use crate::glossary::StepLink;
 use crate::picture::{PictureText, SummaryText};
 
@@ -25,7 +26,7 @@ pub struct SceneText {
     /// In the order of their marks. A beat ends where the next begins, the last with the script. Those that go deeper
     /// come last.
     pub beats: Vec<BeatText>,
-    /// Programs that do what the run does; each beat names the one that stands beside it.
+    /// Programs that do what the run does; each piece of a beat names the one that is shown with it.
     pub programs: Vec<ProgramText>,
     /// What can be done after the beats. Their texts are a file of their own, [`PracticeText`].
     pub parts: Vec<PartHead>,
@@ -251,8 +252,6 @@ pub struct BeatText {
     pub title: Vec<Inline>,
     /// Most readers need not know it to follow the course.
     pub is_deeper: bool,
-    /// Which of the scene's programs is shown with it, by its place.
-    pub program: Option<usize>,
     /// A batch lies open under its text.
     pub opens_batch: bool,
     /// What has been explained by the end of it. The stage shows nothing else that would need it.
@@ -272,6 +271,8 @@ pub struct BeatText {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ProgramText {
     pub languages: Vec<LanguageText>,
+    /// It is one listing of a program that changes from step to step.
+    pub grows: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -280,11 +281,25 @@ pub struct LanguageText {
     pub lines: Vec<LineText>,
 }
 
-/// A line of source, and the marks of the script at which it runs.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+/// A line of source, and when it runs.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LineText {
     pub text: String,
+    /// It runs from each of these marks of the script.
     pub steps: Vec<String>,
+    /// In a program that grows, it runs while the consumer is doing this.
+    pub activity: Option<Activity>,
+    pub change: Change,
+}
+
+/// What a listing says about one of its lines.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Change {
+    #[default]
+    Kept,
+    New,
+    /// An attempt that isn't in the final program.
+    Discarded,
 }
 
 /// Sentences, and the picture that belongs to them.
@@ -294,6 +309,8 @@ pub struct PieceText {
     /// The mark up to which the run plays for them, and where it stands while they are read. The last piece has none:
     /// it ends where the beat asks, or ends.
     pub stop: Option<String>,
+    /// The index of the scene's program that is shown with it.
+    pub program: Option<usize>,
 }
 
 /// A question that is answered on the stage. The engine knows the answer; nothing here does.
@@ -301,6 +318,7 @@ pub struct PieceText {
 pub struct Ask {
     pub question: Vec<Inline>,
     /// What will have a value once the first piece after the question has played: `high-watermark 1`.
+    /// [`Ask::CHOICE`] if it is answered with one of `choices`.
     pub subject: String,
     /// The mark up to which the beat plays before it asks.
     pub at: String,
@@ -309,12 +327,36 @@ pub struct Ask {
     pub because: usize,
     /// What is said to wrong answers; the first that fits.
     pub wrong: Vec<WrongText>,
+    /// What a program could do. An answer is a position in this list, counted from 1.
+    pub choices: Vec<ChoiceText>,
     /// The answer can't be worked out, so it isn't scored.
     pub is_guess: bool,
     /// Goes up when a question of the course gets another subject or answer.
     pub revision: u8,
     /// Only a teacher's question has one.
     pub edition: Option<Edition>,
+}
+
+/// One answer to the question of what a program should do.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ChoiceText {
+    pub label: String,
+    /// They replace everything that follows the question in the script. `None` for the lesson's own run.
+    pub commands: Option<String>,
+    /// Why its run goes wrong.
+    pub told: Vec<Inline>,
+    /// Under the picture at the end of its run.
+    pub caption: String,
+    /// The index of the scene's program that is shown with its run.
+    pub program: Option<usize>,
+}
+
+impl ChoiceText {
+    /// The compiler has played every choice, and only accepts a lesson that goes on with the one that works.
+    #[must_use]
+    pub fn is_right(&self) -> bool {
+        self.commands.is_none()
+    }
 }
 
 /// What tells a question from the one that it was before an edit.
@@ -342,6 +384,22 @@ impl Ask {
 
     /// Content that is packed natively is read in wasm, where a `usize` has 32 bits.
     pub const NO_EVENT: usize = u32::MAX as usize;
+
+    /// The `subject` of a question that has `choices`.
+    pub const CHOICE: &str = "choice";
+
+    #[must_use]
+    pub fn choice(&self, answer: i64) -> Option<&ChoiceText> {
+        self.choices.get(usize::try_from(answer).ok()?.checked_sub(1)?)
+    }
+
+    /// The scene's script up to the question, followed by a choice's commands.
+    #[must_use]
+    pub fn script_with(&self, script: &str, commands: &str) -> String {
+        let mark = format!("mark {}\n", self.at);
+        let before = script.split_once(&mark).map_or(script, |(before, _)| before);
+        format!("{before}{mark}{commands}\n")
+    }
 }
 
 /// What is said to one kind of wrong answer.

@@ -4,9 +4,11 @@
 
 pub(crate) mod authored;
 mod build;
+mod choices;
 mod delay;
 mod event_selector;
 mod goals;
+mod listings;
 mod minutes;
 mod opener;
 mod pictures;
@@ -81,6 +83,13 @@ struct AskSettings {
     revision: u8,
 }
 
+impl AskSettings {
+    /// A choice is decided by its whole run, so it names none.
+    fn lacks_event(&self) -> bool {
+        self.event.is_none() && self.subject != Ask::CHOICE
+    }
+}
+
 /// A scene as it is read: what is needed at once, and what is needed when the learner comes to it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Scene {
@@ -100,7 +109,7 @@ pub fn compile(slug: &str, sources: &Sources, terms: Terms) -> Result<Scene, Str
     let mut settings: Settings = sources.toml("scene.toml")?;
     let script = script_of(sources, "script.lab")?;
     let run = Arc::new(Run::play(&Script::parse(&script).script));
-    if let Some((id, _)) = settings.ask.iter().find(|(_, ask)| ask.event.is_none() || ask.because.is_some()) {
+    if let Some((id, _)) = settings.ask.iter().find(|(_, ask)| ask.lacks_event() || ask.because.is_some()) {
         return Err(in_ask(id, "a question of the course needs an `event`, and can't quote a sentence in `because`"));
     }
     let (mut beats, warnings) = beats(sources, &run, &mut settings.ask)?;
@@ -141,6 +150,8 @@ pub fn compile(slug: &str, sources: &Sources, terms: Terms) -> Result<Scene, Str
     practice.iter().for_each(|practice| printed::assign(&mut text.parts, practice, &run));
     pictures::assign(&mut text, practice.as_ref(), &run, sources, (picture, summary))?;
     pictures::set_cast(&mut text, &Cast::new(&cast).map_err(|problem| format!("scene.toml, [cast]: {problem}"))?);
+    choices::assign(&mut text, &run, sources)?;
+    listings::assign(&mut text, sources)?;
     minutes::assign(&mut text, &run);
     Ok(Scene { text, practice, explained, warnings: Vec::new() })
 }
@@ -251,6 +262,9 @@ fn beats(
         }
         tell(beat, run, end).map_err(|problem| in_step(&beat.id, &problem))?;
         let Some((ask, settings)) = beat.ask.as_mut().zip(settings) else { continue };
+        if ask.subject == Ask::CHOICE {
+            continue;
+        }
         // The app reads it without the script's names.
         let quantity = Quantity::parse_with_names(&ask.subject, run.end().names());
         let quantity = quantity.ok_or_else(|| in_ask(&beat.id, &format!("`{}` isn't a quantity", ask.subject)))?;
@@ -354,6 +368,7 @@ fn beat(section: prose::Section, ask: Option<&AskSettings>) -> Result<BeatText, 
                 at,
                 because: Ask::NO_EVENT,
                 wrong,
+                choices: Vec::new(),
                 is_guess: settings.guess,
                 revision: settings.revision,
                 edition: None,
@@ -376,7 +391,6 @@ fn beat(section: prose::Section, ask: Option<&AskSettings>) -> Result<BeatText, 
         replaces: None,
         title,
         is_deeper,
-        program: None,
         opens_batch,
         terms: Terms::NONE,
         text,

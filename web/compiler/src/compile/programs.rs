@@ -29,13 +29,14 @@ pub(crate) fn read(sources: &Sources, beats: &mut [BeatText], marks: &[&str]) ->
             }
             languages.push(LanguageText { name: language.to_owned(), lines });
         }
-        programs.push((begins, ProgramText { languages }));
+        programs.push((begins, ProgramText { languages, grows: false }));
     }
     programs.sort_by_key(|(begins, _)| *begins);
     let ids: Vec<String> = beats.iter().map(|beat| beat.id.clone()).collect();
     for (beat, next) in beats.iter_mut().zip(1..) {
         let end = ids.get(next).map_or(Ok(marks.len()), |next| place(next))?;
-        beat.program = programs.iter().rposition(|(begins, _)| *begins < end);
+        let program = programs.iter().rposition(|(begins, _)| *begins < end);
+        beat.text.iter_mut().chain(&mut beat.after).for_each(|piece| piece.program = program);
     }
     Ok(programs.into_iter().map(|(_, program)| program).collect())
 }
@@ -56,7 +57,9 @@ fn shown(source: &str) -> Result<Vec<LineText>, String> {
             (Some(comment), _) if comment.starts_with("step: ") => {
                 steps = Some(comment.split_whitespace().skip(1).map(str::to_owned).collect());
             }
-            (_, Some(steps)) => lines.push(LineText { text: line.to_owned(), steps: steps.clone() }),
+            (_, Some(steps)) => {
+                lines.push(LineText { text: line.to_owned(), steps: steps.clone(), ..LineText::default() });
+            }
             (_, None) => {}
         }
     }

@@ -212,7 +212,7 @@ fn add(pieces: &mut Vec<PieceText>, block: Block, stop: Option<String>) {
             piece.blocks.push(block);
             piece.stop = stop;
         }
-        None => pieces.push(PieceText { blocks: vec![block], stop }),
+        None => pieces.push(PieceText { blocks: vec![block], stop, program: None }),
     }
 }
 

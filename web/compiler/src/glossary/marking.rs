@@ -19,6 +19,9 @@ impl Glossary {
             for reply in beat.ask.iter_mut().flat_map(|ask| &mut ask.wrong) {
                 marker.mark_paragraph(&mut reply.text);
             }
+            for choice in beat.ask.iter_mut().flat_map(|ask| &mut ask.choices) {
+                marker.mark_paragraph(&mut choice.told);
+            }
         }
         let Some(practice) = &mut scene.practice else { return };
         let parts = (practice.build.iter_mut().map(|build| &mut build.text))

@@ -126,10 +126,11 @@ fn report_answers(book: Gradebook, text: Arc<SceneText>, lab: Lab, steps: Steps,
             book.record("answered", &question, grade, response);
             let in_words =
                 |(quantity, value): (Quantity, i64)| lab.lesson().end().names().resolve(quantity.format_value(value));
+            let chosen = answer.value().and_then(|value| ask.choice(value)).map(|choice| choice.label.clone());
             book.host.tell(&Report::Answer {
                 scene: book.name.clone(),
                 beat: beat.id.clone(),
-                response: Quantity::parse(&ask.subject).zip(answer.value()).map(in_words),
+                response: chosen.or_else(|| Quantity::parse(&ask.subject).zip(answer.value()).map(in_words)),
                 right: answer.is_right(),
                 scored: is_scored && (is_single_step || !beat.is_deeper),
             });

@@ -372,24 +372,30 @@ pub(crate) fn VerdictView(lab: Lab, verdict: Verdict) -> impl IntoView {
             <p class="verdict-event"><button class="event-link" type="button" on:click=ask>{say::SEE_EVENT}</button></p>
         }
     });
-    let class = match verdict.answer {
-        None => "verdict shown",
-        Some(_) if right => "verdict right",
-        Some(_) => "verdict",
-    };
-    // A second press on "Check answer" would hit whatever takes its place.
-    let is_checked = verdict.is_new && verdict.answer.is_some();
+    let first = view! { {first} {number(verdict.actual)} "." }.into_any();
     let said = verdict.said.map(|said| spans(&said));
     let reply = (wrong.is_some() || said.is_some()).then(|| view! { <p>{wrong} {said}</p> });
+    verdict_frame(verdict.answer.map(|_| right), verdict.is_new, first, (reply, because).into_any())
+}
+
+/// What every kind of verdict is shown in. `is_right` is `None` if the learner asked to be shown.
+pub(crate) fn verdict_frame(is_right: Option<bool>, is_new: bool, first: AnyView, why: AnyView) -> AnyView {
+    let class = match is_right {
+        None => "verdict shown",
+        Some(true) => "verdict right",
+        Some(false) => "verdict",
+    };
+    // A second press on "Check answer" would hit whatever takes its place.
+    let is_checked = is_new && is_right.is_some();
     // The controls that were pressed have gone. A screen reader reads a focused group in order, unlike a live region.
-    if verdict.is_new {
+    if is_new {
         web_platform::focus::catch_focus(".verdict-place .verdict");
     }
     view! {
         <div class=class class:is-just-checked=is_checked role="group" tabindex="-1" aria-labelledby="verdict-first"
             aria-describedby="verdict-why">
-            <p class="verdict-first" id="verdict-first">{first} {number(verdict.actual)} "."</p>
-            <div class="verdict-why" id="verdict-why">{reply} {because}</div>
+            <p class="verdict-first" id="verdict-first">{first}</p>
+            <div class="verdict-why" id="verdict-why">{why}</div>
             {web_widgets::contents::back_to_review()}
         </div>
     }

@@ -6,6 +6,7 @@ mod announcing;
 pub mod answers;
 mod asking;
 mod bar;
+mod choices;
 mod column;
 mod demonstration;
 mod goal;
@@ -82,7 +83,7 @@ pub struct Steps {
     reads_along: StoredValue<bool>,
     /// The run of a summary that has its own script.
     summary_branch: RwSignal<Option<BranchId>>,
-    /// The latest run of a step with other settings.
+    /// The latest run of a step with other settings, or with a wrong choice.
     rerun_branch: RwSignal<Option<BranchId>>,
     /// The client code is shown beside the picture instead of in the prose.
     is_program_beside: RwSignal<bool>,
@@ -354,8 +355,9 @@ fn step_of(text: &SceneText, begins: &[Moment], lab: Lab, route: &Route) -> Step
     if let Some(wanted) = beat {
         let beat = text.beats.iter().position(|beat| beat.id == *wanted).map(Step::Beat);
         let part = || text.parts.iter().position(|part| part.id == *wanted).map(Step::Part);
+        let successor = || text.beats.iter().position(|beat| beat.replaces.as_ref() == Some(wanted)).map(Step::Beat);
         let more = (wanted == MORE_STEP && path::has_ending(text)).then_some(Step::More);
-        return beat.or_else(part).or(more).unwrap_or(Step::Beat(0));
+        return beat.or_else(part).or(more).or_else(successor).unwrap_or(Step::Beat(0));
     }
     match linked_place(route) {
         Some(place) => {

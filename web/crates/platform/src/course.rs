@@ -24,7 +24,7 @@ pub struct Entry {
 }
 
 /// The tracer first, which is no record of the course tape; then the course; then the optional lessons.
-const ENTRIES: [Entry; 19] = [
+const ENTRIES: [Entry; 20] = [
     entry("tracer", "How a record is written and read"),
     entry("01", "Foundations: what Kafka is, the words you'll hear"),
     entry("01a", "Hello Kafka: topic, brokers, records"),
@@ -39,11 +39,12 @@ const ENTRIES: [Entry; 19] = [
     entry("07", "Rebalance: stop-the-world vs. cooperative"),
     entry("08", "Exactly-once: three monotonic counters"),
     entry("09", "Design canvas: pick the knobs"),
-    entry(OPTIONAL_LESSONS[0], "Share groups: a queue on a log"),
-    entry(OPTIONAL_LESSONS[1], "Tiered storage: a log larger than its disk"),
-    entry(OPTIONAL_LESSONS[2], "Reading from followers: stay in your zone"),
-    entry(OPTIONAL_LESSONS[3], "Why Kafka is fast"),
-    entry(OPTIONAL_LESSONS[4], "Streams and tables"),
+    entry(OPTIONAL_LESSONS[0], "When the work fails"),
+    entry(OPTIONAL_LESSONS[1], "Share groups: a queue on a log"),
+    entry(OPTIONAL_LESSONS[2], "Tiered storage: a log larger than its disk"),
+    entry(OPTIONAL_LESSONS[3], "Reading from followers: stay in your zone"),
+    entry(OPTIONAL_LESSONS[4], "Why Kafka is fast"),
+    entry(OPTIONAL_LESSONS[5], "Streams and tables"),
 ];
 
 const fn entry(slug: &'static str, title: &'static str) -> Entry {
@@ -166,7 +167,14 @@ mod tests {
         assert_eq!(["tracer", "02", "08", "09"].map(after), [Some("01"), Some("02a"), Some("09"), None]);
         assert_eq!(
             OPTIONAL_LESSONS.map(after),
-            [Some("tiered-storage"), Some("follower-reads"), Some("why-fast"), Some("streams-and-tables"), None]
+            [
+                Some("share-groups"),
+                Some("tiered-storage"),
+                Some("follower-reads"),
+                Some("why-fast"),
+                Some("streams-and-tables"),
+                None
+            ]
         );
     }
 

@@ -131,9 +131,10 @@ impl Progress {
 
     /// Records the step or the drill that is open, unless it is a teacher's.
     pub fn stand_at(self, step: &Route) {
+        let is_on_path = |scene| untrack(|| self.path()).stops().contains(&Stop::Scene(scene));
         let names: &[&str] = match step {
             Route::Scene { scene, .. } if scene.is_authored() => &[],
-            Route::Scene { scene, .. } if !scene.is_optional() => &[PLACE, LAST_OPEN],
+            Route::Scene { scene, .. } if !scene.is_optional() || is_on_path(*scene) => &[PLACE, LAST_OPEN],
             _ => &[LAST_OPEN],
         };
         names.iter().for_each(|name| self.write(name, &step.to_string()));

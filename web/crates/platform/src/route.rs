@@ -154,6 +154,32 @@ pub const CLIENTS: &str = "clients";
 const OPENING_DAY: &str = "opening-day";
 pub const REVIEW: &str = "review";
 
+/// A step that has moved to another scene. Each place is a scene's slug and a step's id.
+struct MovedStep {
+    from: (&'static str, &'static str),
+    to: (&'static str, &'static str),
+}
+
+const MOVED_STEPS: [MovedStep; 1] = [MovedStep { from: ("07", "stuck"), to: ("failing-work", "pause") }];
+
+impl MovedStep {
+    /// Where a link or an embed leads now, if it names the old place.
+    fn follow(&self, path: &str, mut query: Query) -> Option<Route> {
+        let is_embed = path.strip_prefix(EMBED) == Some(self.from.0) && query.get("beat") == Some(self.from.1);
+        if !is_embed && path.split_once('/') != Some(self.from) {
+            return None;
+        }
+        let (scene, step) = (SceneId::from_slug(self.to.0)?, self.to.1.to_owned());
+        // A moment of the old scene's run means nothing in the new one.
+        query.0.retain(|(name, _)| name != "at" && name != "beat");
+        if !is_embed {
+            return Some(Route::Scene { scene, beat: Some(step), query });
+        }
+        query.0.insert(0, ("beat".to_owned(), step));
+        Some(Route::Embed { target: EmbedTarget::Scene(scene), query })
+    }
+}
+
 impl Route {
     /// The page of a scene, at its beginning.
     #[must_use]
@@ -189,6 +215,9 @@ impl Route {
             return unknown();
         };
         let whole = path.strip_suffix('/').filter(|path| !path.is_empty()).unwrap_or(path);
+        if let Some(moved) = MOVED_STEPS.iter().find_map(|step| step.follow(whole, parse_query(query))) {
+            return moved;
+        }
         if let Some(target) = whole.strip_prefix(EMBED).and_then(EmbedTarget::parse) {
             return Route::Embed { target, query: parse_query(query) };
         }
@@ -348,6 +377,18 @@ fn decoded(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_step_that_has_moved_keeps_its_address() {
+        for (old, new) in [
+            ("#/07/stuck", "#/failing-work/pause"),
+            ("#/07/stuck/?at=12.3400.2", "#/failing-work/pause"),
+            ("#/embed/v1/07?theme=dark&beat=stuck", "#/embed/v1/failing-work?beat=pause&theme=dark"),
+            ("#/embed/v1/07?beat=static", "#/embed/v1/07?beat=static"),
+        ] {
+            assert_eq!(Route::parse(old).to_string(), new);
+        }
+    }
 
     #[test]
     fn only_unreserved_characters_stay_unencoded() {

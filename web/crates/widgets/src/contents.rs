@@ -13,14 +13,14 @@ use web_platform::route::{REVIEW, Route};
 use web_platform::words::scene::NEXT_SCENE;
 
 pub fn summary(progress: Progress) -> String {
-    let scenes: Vec<_> = progress.path().stops().into_iter().filter_map(Stop::scene).collect();
+    let scenes = progress.path().scenes();
     words::scenes_finished(scenes.iter().filter(|scene| progress.is_finished(**scene)).count(), scenes.len())
 }
 
 /// What has been read, built and survived, which are separate achievements.
 pub fn tally(progress: Progress) -> AnyView {
-    let scenes = progress.path().stops().into_iter().filter_map(Stop::scene);
-    let (read, all) = (scenes.clone().filter(|scene| progress.is_read(*scene)).count(), scenes.count());
+    let scenes = progress.path().scenes();
+    let (read, all) = (scenes.iter().filter(|scene| progress.is_read(**scene)).count(), scenes.len());
     let standings = Part::ALL.map(|part| (part, Standing::of(part, Store::new(), progress)));
     let built = standings.iter().filter(|(_, standing)| *standing == Standing::Built).count();
     let begun =

@@ -86,7 +86,8 @@ fn cards(progress: Progress) -> AnyView {
         cards.push(Card::of(stop, progress).view());
     }
     cards.push(Card::new(Route::review(), words::REVIEW, REVIEW_IDEA).view());
-    let optional = SceneId::optional().map(|lesson| Card::of(Stop::Scene(lesson), progress).view());
+    let off_path = SceneId::optional().map(Stop::Scene).filter(|lesson| !progress.path().stops().contains(lesson));
+    let optional = off_path.map(|lesson| Card::of(lesson, progress).view());
     view! {
         <ol class="course-cards">{cards}</ol>
         <h3>{words::OPTIONAL}</h3>

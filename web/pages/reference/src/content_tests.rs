@@ -74,7 +74,7 @@ fn a_search_has_the_right_step_or_drill_among_its_first_three_results() {
         (org.apache.kafka.clients.producer.internals.Sender)";
     let cases = [
         ("max poll", "#/drills/repeated-work"),
-        ("max.poll.interval.ms", "#/07/stuck"),
+        ("max.poll.interval.ms", "#/failing-work/pause"),
         ("dead letter", "#/drills/late-invoices"),
         ("NOT_ENOUGH_REPLICAS", "#/05/"),
         ("NotEnoughReplicasException", "#/drills/failing-writes"),

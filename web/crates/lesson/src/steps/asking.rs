@@ -14,8 +14,15 @@ impl Steps {
     /// Asks on the stage what the beat asks; says how. Nothing if the reader has gone on.
     pub(super) fn ask(self, beat: usize) -> Option<Question> {
         let at = self.stretch(beat, Stretch::asks_at).filter(|_| self.opened.get_untracked() == Step::Beat(beat))?;
-        let question = stage_question(&self.quantity(beat)?, &self.sight(at));
-        let question = question.unwrap_or(Question { place: Place::Count, start: 0 });
+        let question = match self.quantity(beat) {
+            Some(quantity) => {
+                stage_question(&quantity, &self.sight(at)).unwrap_or(Question { place: Place::Count, start: 0 })
+            }
+            None => {
+                let labels = self.choices(beat).into_iter().map(|choice| choice.label);
+                Question { place: Place::OneOf((1..).zip(labels).collect()), start: 0 }
+            }
+        };
         let judge = Callback::new(move |answer| self.judge(beat, Some(answer)));
         self.lab.playback.ask(question.clone(), at, judge);
         make_room();
@@ -31,6 +38,13 @@ impl Steps {
         let [asked, answered] = moments.map(|moment| self.sight(moment));
         let ask = self.beat(beat, |beat| beat.ask.clone())??;
         Verdict::of(&self.lab.lesson(), &ask, &self.quantity(beat)?, &asked, &answered, answer)
+    }
+
+    fn is_right(self, beat: usize, answer: i64) -> bool {
+        match self.choice(beat, answer) {
+            Some(choice) => choice.is_right(),
+            None => self.verdict(beat, Some(answer)).is_some_and(|verdict| verdict.is_right()),
+        }
     }
 
     /// Explains the saved answer.
@@ -50,7 +64,7 @@ impl Steps {
         let Some(piece) = self.stretch(beat, |stretch| stretch.before) else { return };
         let revision = self.beat(beat, |beat| Some(beat.ask.as_ref()?.revision)).flatten().unwrap_or_default();
         let saved = match answer {
-            Some(value) if self.verdict(beat, answer).is_some_and(|verdict| verdict.is_right()) => Answer::Right(value),
+            Some(value) if self.is_right(beat, value) => Answer::Right(value),
             Some(value) => Answer::Wrong { value, revision },
             None => Answer::Shown,
         };
@@ -58,7 +72,9 @@ impl Steps {
         self.is_answer_new.set_value(true);
         self.leave_text();
         self.lab.playback.withdraw_question();
-        self.read(beat, piece);
+        if !self.play_choice(beat) {
+            self.read(beat, piece);
+        }
         // What is said to the answer, and the way on. On one screen, the text starts with that.
         if !self.is_one_screen.get_untracked() {
             look_at(".ask", ".beat.open");

@@ -26,7 +26,9 @@ impl Steps {
     }
 
     pub(super) fn replay(self, beat: usize) {
-        self.read(beat, untrack(move || self.reading(beat)));
+        if !(untrack(|| self.shows_rerun()) && self.play_choice(beat)) {
+            self.read(beat, untrack(move || self.reading(beat)));
+        }
     }
 
     /// Only one stop's text is shown, so this is the way to the earlier ones.

@@ -7,6 +7,7 @@ use leptos::ev::MouseEvent;
 use leptos::prelude::*;
 
 use super::announcing::Announcer;
+use super::choices::choice_verdict;
 use super::goal::goal_card;
 use super::knobs::knobs;
 use super::more::{MORE_STEP, cards};
@@ -25,6 +26,7 @@ use web_platform::late::{Late, chunk, prerendered};
 use web_platform::links::{Frame, href};
 use web_platform::signals::on_change;
 use web_platform::words::{
+    choice::SEE_RIGHT,
     handling::{LEFT_STORY, RESUME},
     scene as words,
     step_goal::NEXT,
@@ -34,6 +36,8 @@ use web_widgets::one_screen::{TextCues, rewind_text};
 use web_widgets::scroll::look_ahead;
 
 const BEING_READ: &str = ".beat.open .piece.being-read";
+/// It follows the text that is being read, and belongs in view with it.
+const LISTING: &str = ".beat.open .program.grows";
 
 /// The steps as lists: the main beats, the rest of the path, and what is off it.
 #[component]
@@ -192,7 +196,7 @@ fn BeatBody(steps: Steps, index: usize) -> impl IntoView {
     let pieces = move |range: Range<usize>| range.map(|piece| view! { <Piece steps beat=index piece/> }).collect_view();
     let after = move || (!asking.get()).then(|| pieces(before..all));
     let opens_batch = steps.beat(index, |beat| beat.opens_batch).unwrap_or_default();
-    let program = Memo::new(move |_| steps.program_of(index).filter(|_| !steps.is_program_beside.get()));
+    let program = Memo::new(move |_| steps.program_of(index).filter(|program| !steps.is_beside(*program)));
     let batch = opens_batch.then(|| view! { <Late class="open-batch-place" part=move || open_batch(steps.lab)/> });
     let is_at_goal = Memo::new(move |_| steps.is_at_goal(index));
     let aside = move || match is_at_goal.get() {
@@ -205,7 +209,7 @@ fn BeatBody(steps: Steps, index: usize) -> impl IntoView {
         |(_, is_experimenting)| {
             rewind_text();
             if !is_experimenting {
-                look_ahead(BEING_READ, BEING_READ);
+                look_ahead(BEING_READ, if find(LISTING).is_some() { LISTING } else { BEING_READ });
             }
         },
     );
@@ -265,10 +269,11 @@ fn asked(steps: Steps, index: usize, asking: Memo<bool>) -> Option<AnyView> {
         true => view! { <Late class="answer-place" part=move || answer_to(steps, index)/> }.into_any(),
         false => view! { <Late class="verdict-place" part=move || verdict_of(steps, index)/> }.into_any(),
     };
+    let has_choices = !steps.choices(index).is_empty();
     Some(
         view! {
-            <div class="ask" class:piece=is_to_come class:to-come=is_to_come hidden=is_to_come role="group"
-                aria-labelledby="ask-text">
+            <div class="ask" class:has-choices=has_choices class:piece=is_to_come class:to-come=is_to_come
+                hidden=is_to_come role="group" aria-labelledby="ask-text">
                 <p id="ask-text" tabindex="-1">{question}</p>
                 {move || has_controls.get().then(&answer)}
             </div>
@@ -301,7 +306,11 @@ fn answer_to(steps: Steps, index: usize) -> AnyView {
 chunk! { panels:
 fn verdict_of(steps: Steps, index: usize) -> AnyView {
     steps.fit_question(index);
-    steps.saved_verdict(index).map(|verdict| view! { <VerdictView lab=steps.lab verdict/> }).into_any()
+    if steps.choices(index).is_empty() {
+        steps.saved_verdict(index).map(|verdict| view! { <VerdictView lab=steps.lab verdict/> }).into_any()
+    } else {
+        untrack(|| steps.answer(index)).map(|answer| choice_verdict(steps, index, answer)).into_any()
+    }
 }
 }
 
@@ -314,6 +323,9 @@ fn next_scene(steps: Steps) -> Option<AnyView> {
 fn continue_label(steps: Steps, index: usize, is_asking: bool) -> String {
     if steps.is_experimenting() {
         return RESUME.to_owned();
+    }
+    if steps.shown_choice(index).is_some() {
+        return SEE_RIGHT.to_owned();
     }
     if steps.is_question_waiting() {
         return words::TO_QUESTION.to_owned();

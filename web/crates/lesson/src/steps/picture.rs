@@ -22,7 +22,7 @@ impl Steps {
             Step::Part(_) if root == Timeline::TRUNK => self.summary_in_lesson().or_else(|| self.lesson_picture())?,
             Step::Part(_) if Some(root) == self.summary_branch.get() => self.summary()?,
             Step::Part(part) => self.exercise_picture(part)?,
-            Step::Beat(beat) if self.shows_rerun() => self.rerun_picture(beat)?,
+            Step::Beat(beat) if self.shows_rerun() => self.choice_picture(beat).or_else(|| self.rerun_picture(beat))?,
             Step::Opener | Step::Beat(_) => self.lesson_picture().filter(|_| root == Timeline::TRUNK)?,
         };
         if self.lab.branch() != root {

@@ -3,10 +3,11 @@
 use leptos::prelude::*;
 
 use super::{Step, Steps};
-use web_platform::content::LineText;
+use web_platform::content::{Activity, Change, LineText};
 use web_platform::dom::matches_media;
 use web_platform::events::use_window_event;
-use web_platform::links::href;
+use web_platform::links::{href, is_reachable};
+use web_platform::query::{BILLING, flag};
 use web_platform::route::Route;
 use web_platform::signals::set_if_changed;
 use web_platform::words::program as words;
@@ -17,7 +18,20 @@ const ROOM_FOR_PROGRAM: &str = "(min-width: 85rem), (min-width: 68.01rem) and (m
 
 impl Steps {
     pub(super) fn program_of(self, beat: usize) -> Option<usize> {
-        self.beat(beat, |beat| beat.program.filter(|_| !beat.opens_batch))?
+        if let Some(choice) = self.shown_choice(beat) {
+            return choice.program;
+        }
+        let piece = self.reading(beat);
+        self.beat(beat, |beat| beat.text.iter().chain(&beat.after).nth(piece)?.program.filter(|_| !beat.opens_batch))?
+    }
+
+    fn grows(self, program: usize) -> bool {
+        self.text.with_value(|text| text.programs.get(program).is_some_and(|program| program.grows))
+    }
+
+    /// A program that grows stays with the sentences that change it.
+    pub(super) fn is_beside(self, program: usize) -> bool {
+        self.is_program_beside.get() && !self.grows(program)
     }
 
     /// Moves the open step's program out of the prose and into the returned view, while the window has room.
@@ -26,7 +40,7 @@ impl Steps {
         measure();
         use_window_event(leptos::ev::resize, move |_| measure());
         let program = Memo::new(move |_| match self.opened.get() {
-            Step::Beat(beat) if self.is_program_beside.get() => self.program_of(beat),
+            Step::Beat(beat) => self.program_of(beat).filter(|program| self.is_beside(*program)),
             _ => None,
         });
         ViewFn::from(move || program.get().map(|program| view! { <Program steps=self program/> }))
@@ -38,17 +52,33 @@ pub(super) fn Program(steps: Steps, program: usize) -> impl IntoView {
     let languages = steps.text.with_value(|text| text.programs.get(program).map(|program| program.languages.clone()));
     let languages = StoredValue::new(languages.unwrap_or_default());
     let (tabs, chosen) = language_tabs(languages.read_value().iter().map(|it| it.name.clone()).collect());
-    let source = move || {
+    let grows = steps.grows(program);
+    let listing = move || {
         let lines = languages.with_value(|all| all.get(chosen.get()).map(|language| language.lines.clone()));
-        source(steps, &lines.unwrap_or_default())
+        let lines = lines.unwrap_or_default();
+        (source(steps, &lines), if grows { legend(&lines) } else { excerpt_note() })
     };
+    view! { <div class="program" class:grows=grows>{tabs} {move || listing()}</div> }
+}
+
+fn excerpt_note() -> AnyView {
+    view! { <p class="note">{words::EXCERPT}<a href=href(&Route::clients())>{words::COMPLETE}</a></p> }.into_any()
+}
+
+/// Explains the marks that these lines have, and leads to the download.
+fn legend(lines: &[LineText]) -> AnyView {
+    let entry = |change, class, label| {
+        lines.iter().any(|line| line.change == change).then(|| view! { <span class=class>{label}</span> })
+    };
+    let download = Route::Clients { query: flag(BILLING) };
     view! {
-        <div class="program">
-            {tabs}
-            {move || source()}
-            <p class="note">{words::EXCERPT}<a href=href(&Route::clients())>{words::COMPLETE}</a></p>
-        </div>
+        <p class="note program-legend">
+            {entry(Change::New, "is-new", words::NEW)}
+            {entry(Change::Discarded, "is-discarded", words::DISCARDED)}
+            {is_reachable(&download).then(|| view! { <a href=href(&download)>{words::DOWNLOAD}</a> })}
+        </p>
     }
+    .into_any()
 }
 
 /// How far a line is.
@@ -70,8 +100,14 @@ fn source(steps: Steps, lines: &[LineText]) -> AnyView {
         let now = steps.lab.lesson_moment().0;
         marks.iter().copied().filter(|mark| *mark < now).max()
     });
+    let activity = Memo::new(move |_| {
+        let (shown, now) = (steps.lab.run(), steps.lab.playback.moment.get().0);
+        Activity::after(shown.events().get(..now)?)
+    });
     let lines = lines.iter().zip(all).map(|(line, begins)| {
+        let (own_activity, change) = (line.activity, line.change);
         let stands = Memo::new(move |_| match reached.get() {
+            _ if own_activity.is_some() && own_activity == activity.get() => Stands::Runs,
             Some(reached) if begins.contains(&reached) => Stands::Runs,
             Some(reached) if begins.iter().any(|begins| *begins < reached) => Stands::HasRun,
             _ => Stands::ToCome,
@@ -79,6 +115,7 @@ fn source(steps: Steps, lines: &[LineText]) -> AnyView {
         view! {
             <span class="program-line" class:runs=move || stands.get() == Stands::Runs
                 class:has-run=move || stands.get() == Stands::HasRun
+                class:is-new=change == Change::New class:is-discarded=change == Change::Discarded
                 aria-current=move || (stands.get() == Stands::Runs).then_some("step")>
                 {line.text.clone()} "\n"
             </span>

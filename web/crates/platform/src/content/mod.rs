@@ -6,10 +6,11 @@ mod loading;
 pub mod packed;
 mod store;
 
+pub use kafka_lab_content::activity::Activity;
 pub use kafka_lab_content::model::{
-    Ask, BeatText, Block, BuildText, CanvasText, ChallengeText, GoalText, Inline, LanguageText, LevelText, LineText,
-    MythText, OpenerText, PartHead, PartKind, PieceText, PracticeText, ProgramText, RoundText, RuleText, SceneText,
-    SearchText, WayText, WrongText,
+    Ask, BeatText, Block, BuildText, CanvasText, ChallengeText, Change, ChoiceText, GoalText, Inline, LanguageText,
+    LevelText, LineText, MythText, OpenerText, PartHead, PartKind, PieceText, PracticeText, ProgramText, RoundText,
+    RuleText, SceneText, SearchText, WayText, WrongText,
 };
 pub use kafka_lab_content::noun_class;
 pub use kafka_lab_content::picture::{PictureText, View};

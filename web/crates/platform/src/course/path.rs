@@ -19,6 +19,10 @@ impl Stop {
         if let Stop::Scene(scene) = self { Some(scene) } else { None }
     }
 
+    pub fn is_optional(self) -> bool {
+        self.scene().is_some_and(SceneId::is_optional)
+    }
+
     pub fn title(self) -> &'static str {
         match self {
             Stop::Scene(scene) => scene.entry().title,
@@ -45,13 +49,18 @@ impl Path {
         }
     }
 
-    /// The stops after this one. From a scene that it leaves out, the path resumes at its next scene. The optional
-    /// lessons are on no path, and lead to each other.
+    /// Its stops that are scenes of the course.
+    pub fn scenes(self) -> Vec<SceneId> {
+        self.stops().into_iter().filter_map(Stop::scene).filter(|scene| !scene.is_optional()).collect()
+    }
+
+    /// The stops after this one. From a scene that it leaves out, the path resumes at its next scene. An optional
+    /// lesson that it leaves out leads to the next of those.
     pub fn after(self, here: Stop) -> Vec<Stop> {
-        let is_optional = here.scene().is_some_and(SceneId::is_optional);
-        let mut stops = if is_optional { SceneId::optional().map(Stop::Scene).collect() } else { self.stops() };
+        let is_detour = here.is_optional() && !self.stops().contains(&here);
+        let mut stops = if is_detour { SceneId::optional().map(Stop::Scene).collect() } else { self.stops() };
         let next = stops.iter().position(|stop| *stop == here).map(|index| index + 1);
-        let next = next.or_else(|| stops.iter().position(|stop| stop.scene() > here.scene()));
+        let next = next.or_else(|| stops.iter().position(|stop| !stop.is_optional() && stop.scene() > here.scene()));
         stops.split_off(next.unwrap_or(stops.len()))
     }
 }
@@ -64,7 +73,7 @@ mod tests {
     fn every_path_names_real_stops_in_the_order_of_the_course() {
         for path in words::PATHS {
             assert!(path.slugs.is_none_or(|slugs| slugs.split(' ').count() == path.stops().len()), "{path:?}");
-            assert!(path.stops().into_iter().filter_map(Stop::scene).is_sorted(), "{path:?}");
+            assert!(path.scenes().is_sorted(), "{path:?}");
         }
     }
 
@@ -72,9 +81,9 @@ mod tests {
     fn a_path_leads_through_its_drills_and_back_from_a_detour() {
         let next = |slug| words::PATHS[1].after(Stop::from_slug(slug).unwrap()).first().copied();
         assert_eq!(
-            ["03", "05", "07", "late-invoices"].map(next),
-            ["07", "07", "late-invoices", "08"].map(Stop::from_slug)
+            ["03", "05", "07", "failing-work", "late-invoices", "share-groups"].map(next),
+            ["07", "07", "failing-work", "late-invoices", "08", "tiered-storage"].map(Stop::from_slug)
         );
-        assert_eq!(next("08"), None);
+        assert_eq!(["08", "09"].map(next), [None, None]);
     }
 }
