@@ -6,28 +6,29 @@ import org.apache.kafka.common.*;
 import org.apache.kafka.common.errors.*;
 import org.apache.kafka.common.serialization.*;
 
-final String SERVERS = System.getenv().getOrDefault("KAFKA_SERVERS", "127.0.0.1:9092,127.0.0.1:9093,127.0.0.1:9094");
+final String SERVERS = System.getenv()
+    .getOrDefault("KAFKA_SERVERS", "127.0.0.1:9092,127.0.0.1:9093,127.0.0.1:9094");
 final String CARD_API = System.getenv().getOrDefault("API_ADDRESS", "127.0.0.1:8099");
 final Pattern ORDER = Pattern.compile("([\\w-]{1,64}) \\w+ \\d+"); // order-1 ada 50
 
 final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-final Map<TopicPartition, Integer> backoffs = new HashMap<>(); // each failing partition's last wait, in seconds
+final Map<TopicPartition, Integer> backoffs = new HashMap<>(); // the last wait, in seconds
 final Map<TopicPartition, Instant> due = new HashMap<>(); // when to resume each paused partition
 KafkaConsumer<byte[], byte[]> consumer;
 KafkaProducer<byte[], byte[]> producer;
 volatile boolean stopping;
 
-/** Trying again won't help. */
+// Trying again won't help.
 class BadOrder extends Exception {
   BadOrder(String reason) { super(reason); }
 }
 
-/** A later attempt may work. */
+// A later attempt may work.
 class Unavailable extends Exception {
   Unavailable(String reason) { super(reason); }
 }
 
-void charge(ConsumerRecord<byte[], byte[]> record) throws BadOrder, Unavailable, InterruptedException {
+void charge(ConsumerRecord<byte[], byte[]> record) throws Exception {
   var value = record.value();
   var order = ORDER.matcher(
       value == null ? "" : new String(value));
@@ -119,7 +120,9 @@ TopicPartition partitionOf(ConsumerRecord<?, ?> record) {
 void main(String[] args) throws Exception {
   Map<String, Object> client = Map.of("bootstrap.servers", SERVERS, "client.id", "billing");
   var settings = new HashMap<>(client);
-  settings.putAll(Map.of("group.id", "billing", "auto.offset.reset", "earliest", "isolation.level", "read_committed"));
+  settings.put("group.id", "billing");
+  settings.put("auto.offset.reset", "earliest");
+  settings.put("isolation.level", "read_committed");
   for (var setting : args) {
     settings.put(setting.split("=", 2)[0], setting.split("=", 2)[1]);
   }

@@ -120,7 +120,7 @@ consumer = Consumer({
     **dict(setting.split("=", 1) for setting in sys.argv[1:]),
     "enable.auto.commit": False,
 })
-producer = Producer({"bootstrap.servers": SERVERS, "client.id": "billing", "enable.idempotence": True})
+producer = Producer({"bootstrap.servers": SERVERS, "enable.idempotence": True})
 backoffs = {}  # each failing partition's last wait, in seconds
 due = {}  # when to resume each paused partition
 
