@@ -22,6 +22,8 @@ pub(super) const BESIDE: [(&str, &str); 6] = [
 ];
 pub(super) const NO_SEGMENT: &str = "None of these files is a segment. Choose a partition\u{2019}s folder. It \
     should contain files like 00000000000000000000.log.";
+pub(super) const NOT_NAMED_AS_SEGMENT: &str = "A segment has a name like 00000000000000000000.log. If this is one, \
+    give it a name that ends in .log.";
 pub(super) const NO_FILES: &str = "There were no files in what you dropped.";
 pub(super) const PARTITIONS: &str = "partitions found. Show";
 pub(super) const COMPARED_WITH: &str = "compared with";

@@ -103,7 +103,28 @@ fn take(reading: Reading, picked: Vec<Picked>) {
 /// What a file is that has no records in it.
 fn beside(path: &str) -> Option<String> {
     let name = path.rsplit('/').next().unwrap_or(path);
-    let (_, what) = words::BESIDE.iter().find(|(ending, _)| name.ends_with(ending))?;
+    let Some((_, what)) = words::BESIDE.iter().find(|(ending, _)| name.ends_with(ending)) else {
+        // A broker appends to a segment's name while it cleans or deletes it. The metadata log's snapshots are batches.
+        let has_batches =
+            name.to_ascii_lowercase().split('.').skip(1).any(|part| ["log", "checkpoint"].contains(&part));
+        return (!has_batches).then(|| format!("{name}: {}", words::NOT_NAMED_AS_SEGMENT));
+    };
     let (is, expected) = words::NO_RECORDS;
     Some(format!("{name}: {is}{what}{expected}"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_file_that_is_named_as_a_segment_is_read_as_one() {
+        for name in ["orders-0/00000000000000000000.log", "5.log.deleted", "Copy.LOG", "0-1.checkpoint"] {
+            assert_eq!(beside(name), None, "{name}");
+        }
+        for name in ["compose.yml", "logs.d/log", "catalog.txt"] {
+            assert!(beside(name).is_some_and(|said| said.ends_with(words::NOT_NAMED_AS_SEGMENT)), "{name}");
+        }
+        assert!(beside("0.index").is_some_and(|said| said.contains("an offset index")));
+    }
 }

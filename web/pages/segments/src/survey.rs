@@ -3,6 +3,7 @@
 use kafka_lab_analysis::words::{count, counted, sentence_case};
 use kafka_lab_inspect::inspect::{DataFolder, PartitionTold, Told};
 use leptos::prelude::*;
+use web_sys::Element;
 
 use super::overview::range;
 use super::reading::Reading;
@@ -11,6 +12,7 @@ use super::table::{Wide, cells, place_button};
 use super::words;
 use crate::message::Made;
 use web_drawing::sentence::with_code;
+use web_platform::dom::find;
 
 /// Rows that are shown. Whoever looks for another one types a part of its name.
 const ROWS_MAX: usize = 500;
@@ -91,9 +93,13 @@ fn Partition(reading: Reading, row: PartitionTold) -> impl IntoView {
     let is_open = Memo::new(move |_| {
         reading.file.with(|opened| opened.as_ref().is_some_and(|opened| opened.folders.iter().any(|f| f.name == own)))
     });
+    let open = move || {
+        reading.open_partition(&name);
+        request_animation_frame(|| _ = find(".segments-page .segments-page").inspect(Element::scroll_into_view));
+    };
     view! {
         <tr class:pointed=move || is_open.get()>
-            <th scope="row">{place_button(shown, move || is_open.get(), move || reading.open_partition(&name))}</th>
+            <th scope="row">{place_button(shown, move || is_open.get(), open)}</th>
             <td class="segments-words">{words}</td>
             {cells([counted(segments), counted(size_bytes), offsets.map(range).unwrap_or_default()])}
         </tr>
