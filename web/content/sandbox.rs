@@ -321,4 +321,14 @@ pub(super) mod forms {
     pub const PARTITIONS: &str = "Partitions";
     pub(crate) const REPLICAS: &str = "Replicas";
     pub(crate) const CREATE: &str = "Create";
+    pub(crate) const BAD_TOPIC_NAME: &str =
+        "Name the topic with up to 249 letters, digits, dots, dashes or underscores.";
+
+    pub(crate) fn topic_exists(name: &str) -> String {
+        format!("Topic {name} already exists. Choose another name.")
+    }
+
+    pub(crate) fn no_count(field: &str) -> String {
+        format!("{field} has to be a whole number, 1 or more.")
+    }
 }

@@ -126,3 +126,19 @@ test("Undo passes over queries and typos, and a stopped group can be resumed", a
   assert.doesNotMatch(picture, /crashed/);
   await closeClean(page);
 });
+
+test("a menu that has just opened does nothing on Space, and a new topic only has its form", async () => {
+  const page = await openSandbox();
+  await select(page, "broker 2");
+  await page.locator("#live-popup-title:focus").waitFor();
+  await page.keyboard.press("Space");
+  await page.keyboard.press("Shift+Tab");
+  await page.locator(".live-popup-close:focus").press("Enter");
+  assert.doesNotMatch(await text(page, ".live-status"), /crash/);
+  await press(page, "+ Topic");
+  assert.deepEqual(await page.locator(".live-popup button").allInnerTexts(), ["Create", "Close"]);
+  await page.getByLabel("Name").fill("orders");
+  await press(page, "Create");
+  assert.match(await text(page, ".live-form p"), /already exists/);
+  await closeClean(page);
+});

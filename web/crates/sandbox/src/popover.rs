@@ -14,6 +14,8 @@ use web_platform::events::{closest, use_window_event};
 use web_platform::focus::{focus_element, focus_without_scrolling};
 
 const GAP_PX: f64 = 8.0;
+/// It gets the focus. On the first button, the Space key would crash a broker instead of pausing the cluster.
+pub(super) const TITLE: &str = "#live-popup-title";
 const CONTROLS: &str = ".live-popup :is(a, button, input, select, summary, [tabindex='0']):not(:disabled)";
 
 /// A click handler that passes on the bounds of its button, in the viewport.
@@ -77,7 +79,7 @@ pub(super) fn popover<P: Clone + Send + Sync + 'static>(
         let (title, body) = untrack(|| content(popup));
         Some(view! {
             <div class="live-popup-body">
-                <h2 id="live-popup-title">{title}</h2>
+                <h2 id="live-popup-title" tabindex="-1">{title}</h2>
                 {body}
                 <button class="button-plain live-popup-close" type="button" on:click=move |_| open.set(None)>
                     {words::CLOSE}
@@ -107,7 +109,7 @@ fn show(dialog: &HtmlDialogElement, anchor: Bounds) -> Option<()> {
     set_style_px(dialog, "--popup-left", top.map_or(beside, |_| anchor.x.min(left_max)).max(GAP_PX));
     set_style_px(dialog, "--popup-top", top.unwrap_or(top_max).max(GAP_PX));
     dialog.set_scroll_top(0);
-    find(CONTROLS).map(|first| focus_without_scrolling(&first))
+    find(TITLE).map(|title| focus_without_scrolling(&title))
 }
 
 /// Returns the focus to what opened it, unless the reader has put it elsewhere.
@@ -124,7 +126,8 @@ fn hide(dialog: &HtmlDialogElement, opener: Option<Element>) {
 fn keep_focus_inside(event: &KeyboardEvent) -> Option<()> {
     let ends = [find(".live-popup-close")?, find(CONTROLS)?];
     let [from, to] = if event.shift_key() { [&ends[1], &ends[0]] } else { [&ends[0], &ends[1]] };
-    if document().active_element()? == *from {
+    let focused = document().active_element();
+    if focused.as_ref() == Some(from) || event.shift_key() && focused == find(TITLE) {
         event.prevent_default();
         focus_element(to);
     }

@@ -10,7 +10,7 @@ use leptos::prelude::*;
 use super::chart::chart;
 use super::close_ups::isolate_button;
 use super::counters::{Counter, explanation};
-use super::popover::{popover, popup_button};
+use super::popover::{TITLE, popover, popup_button};
 use super::record::record_viewer;
 use super::replay::Inspection;
 use super::state::Sandbox;
@@ -86,7 +86,7 @@ fn menu(sandbox: Sandbox, target: Target) -> (String, AnyView) {
             |rows: &[Row]| rows.iter().flat_map(|row| &row.items).map(|it| it.script.clone()).collect::<Vec<_>>();
         if scripts(&possible) != scripts(&rows.read_untracked()) {
             rows.set(possible);
-            catch_focus(".live-popup button");
+            catch_focus(TITLE);
         }
     });
     let (mut above, below) = match target {
@@ -128,7 +128,9 @@ fn menu(sandbox: Sandbox, target: Target) -> (String, AnyView) {
         _ => sandbox.choose(&item.script),
     };
     let commands = move || kafka_commands(sandbox.session.read_untracked().live().world(), &rows.read());
-    let rows = move || rows.get().into_iter().map(|row| menu_row(row, choose)).collect_view();
+    // A new topic's row would ignore what is typed into its form.
+    let rows = (!matches!(target, Target::NewTopic))
+        .then_some(move || rows.get().into_iter().map(|row| menu_row(row, choose)).collect_view());
     (title, view! { {details} {above} {nothing} {rows} {below} {commands} }.into_any())
 }
 
