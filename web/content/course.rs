@@ -113,9 +113,9 @@ pub fn other_meanings(word: &str) -> String {
 }
 
 pub const CLIENTS: &str = "Write a client";
-pub const CLIENTS_LEAD: &str = "Three complete programs that use a real Kafka client, and a cluster to run them on.";
+pub const CLIENTS_LEAD: &str = "Four complete programs that use a real Kafka client, and a cluster to run them on.";
 pub const DOWNLOAD: &str = "Download";
-pub const EXPECTED_OUTPUT: &str = "On a new cluster, it prints:";
+pub const EXPECTED_OUTPUT: &str = "On a new cluster, you'll see:";
 pub const RUN_ON_MY_KAFKA: &str = "Next, run them on the rules that you wrote: My Kafka";
 
 pub const REVIEW: &str = "Review and next steps";

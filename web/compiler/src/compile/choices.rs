@@ -12,7 +12,7 @@ use serde::Deserialize;
 
 use super::{prose, understood};
 use crate::Sources;
-use crate::model::{Ask, ChoiceText, SceneText};
+use crate::model::{Ask, ChoiceText, Inline, SceneText};
 
 const FILE: &str = "choices.toml";
 
@@ -86,7 +86,9 @@ fn judge(choice: Choice, wants: &[String], start: &Sight, end: &Sight) -> Result
     if let Some(unmet) = first_unmet(&shows, start, end)? {
         return Err(format!("its run doesn't show {unmet}"));
     }
-    Ok(ChoiceText { label, commands, told: prose::line(&told)?, caption, program: None })
+    let [label, told, caption] = [label, told, caption].map(|text| prose::line(&text));
+    let (label, caption) = (Inline::plain(&label?), Inline::plain(&caption?));
+    Ok(ChoiceText { label, commands, told: told?, caption, program: None })
 }
 
 /// The first condition that doesn't hold, with what was found instead.
