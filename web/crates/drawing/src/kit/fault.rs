@@ -23,6 +23,12 @@ pub(crate) fn sign(key: String, at: Point, fault: Fault) -> Shape {
     )
 }
 
+/// The sign of a cut, for a place where the usual one would cover something.
+pub(crate) fn small_cross(key: String, at: Point) -> Shape {
+    let disc = Shape::new(key, at, Fault::Cut.class()).rect(grow(Bounds::default(), 6.0), 6.0, "tone-fill");
+    disc.path("M-2 -2l4 4m0 -4l-4 4", "badge-sign")
+}
+
 /// Whether a machine is to blame for a cut link: it is a client, or has at least as many as the other end. So when a
 /// client is cut off from every broker, that doesn't mark the brokers.
 pub(crate) fn is_cut_off(node: Endpoint, wires: &[Wire]) -> bool {

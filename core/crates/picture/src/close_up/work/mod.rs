@@ -10,6 +10,7 @@ mod words;
 use std::ops::Range;
 
 use kafka_lab_sim::application::OutageKind;
+use kafka_lab_sim::consumer_timeline::PollState;
 
 pub use charges::{Charge, ChargeFault};
 pub use programs::{Hand, HandState, WorkProgram};
@@ -77,6 +78,8 @@ pub struct WorkService {
     pub outage: Option<OutageKind>,
     /// The latest, oldest first.
     pub charges: Vec<Charge>,
+    /// Including the older ones.
+    pub charges_total: usize,
 }
 
 /// A chart that began at `start` widens until it is `longest_ms` long. Then it moves on by a third at a time.
@@ -99,6 +102,7 @@ impl Scene<'_> {
             name: words::service_name(&name.to_string()),
             outage: state.outage_at(self.now).map(|outage| outage.kind),
             charges: self.charges(&book),
+            charges_total: book.input.entries.iter().map(|entry| book.times_charged(entry.origin) as usize).sum(),
         });
         Work {
             source: world.producers.keys().find(|id| world.handler_with(**id).is_none()).map(|id| self.body(*id)),
@@ -157,6 +161,15 @@ impl Scene<'_> {
         }
     }
 
+    /// A gap between polls that ends with the start of a step belongs to the step before.
+    fn chart_start(self, reader: &Consumer, step_start: Tick) -> Tick {
+        const SETTLING_MS: i64 = 500;
+        let window = step_start..step_start.plus_ms(SETTLING_MS).min(self.now);
+        let first = self.world.timeline(reader.id).and_then(|timeline| timeline.polls.entries(window.clone()).next());
+        let ended = first.filter(|span| span.value == PollState::Returned && span.time.end < window.end);
+        ended.map_or(step_start, |gap| gap.time.end.plus_ms(1))
+    }
+
     fn work_chart(self, readers: &[&Consumer]) -> Option<ConsumerChart> {
         const STEP_MS_MAX: i64 = 45_000;
         const LIVE_MS: i64 = 15_000;
@@ -169,7 +182,7 @@ impl Scene<'_> {
             }),
         };
         let window = match self.step_start.checked_sub(1).and_then(|last| self.events.get(last)) {
-            Some(event) => chart_window(event.tick, self.now, STEP_MS_MAX),
+            Some(event) => chart_window(self.chart_start(readers.first()?, event.tick), self.now, STEP_MS_MAX),
             None => chart_window(Tick::ZERO, self.now, LIVE_MS),
         };
         let mut chart = ConsumerChart::read(self.world, subject, window, self.now)?;

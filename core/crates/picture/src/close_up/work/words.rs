@@ -39,18 +39,24 @@ impl Hand {
             HandState::Working { .. } => ["charging".into(), offset],
             HandState::Delayed(timer) => ["holding it back".into(), format!("due in {}", timer.label())],
             HandState::Forwarding => ["sending it on".into(), "not stored yet".into()],
-            HandState::Committing => [String::new(), "committing".into()],
-            HandState::Joining => [String::new(), "joining its group".into()],
+            HandState::Committing => ["committing".into(), String::new()],
+            HandState::Joining => ["joining".into(), "its group".into()],
             HandState::Crashed { offset: Some(offset), times: crashes } => {
                 [format!("crashed {}", times(crashes)), format!("on offset {offset}")]
             }
-            HandState::Idle if self.order.is_none() => [String::new(), "waiting".into()],
+            HandState::Idle if self.order.is_none() => ["waiting".into(), "for an order".into()],
             HandState::Idle | HandState::Crashed { .. } | HandState::Halted => [String::new(), offset],
         }
     }
 
     fn describe(&self) -> String {
-        let parts = self.order.iter().map(Order::possessive).chain(self.lines());
+        let [headline, detail] = self.lines();
+        let doing = if self.order.is_none() {
+            vec![format!("{headline} {detail}").trim().to_owned()]
+        } else {
+            vec![headline, detail]
+        };
+        let parts = self.order.iter().map(Order::possessive).chain(doing);
         parts.filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", ")
     }
 }

@@ -21,6 +21,8 @@ const COLUMN_PX: f64 = 3.0;
 const CHIP_PX_MIN: f64 = 14.0;
 /// Failures that are closer together have no room for their signs.
 const SIGN_PX: f64 = 18.0;
+/// In a lower lane, a full-sized sign would cover its record's name.
+const SIGN_LANE_PX_MIN: f64 = 32.0;
 const LABEL_PADDING: f64 = 8.0;
 
 pub(super) fn lane(key: &str, lane: &ChartLane, row: Bounds, scale: TimeScale) -> Vec<Shape> {
@@ -137,6 +139,8 @@ fn failures(key: &str, lane: &ChartLane, row: Bounds, scale: TimeScale) -> Vec<S
     for (index, &at) in failed.iter().enumerate() {
         if is_near(at, failed[..index].last()) || is_near(at, failed.get(index + 1)) {
             crowded.push(at);
+        } else if row.height < SIGN_LANE_PX_MIN {
+            shapes.push(fault::small_cross(format!("{key}/failure/{}", at.0), point(scale.x(at), row.y - 1.0)));
         } else {
             shapes.push(fault::sign(format!("{key}/failure/{}", at.0), point(scale.x(at), row.y + 1.0), Fault::Cut));
         }

@@ -40,7 +40,8 @@ pub(super) struct Layout {
 
 impl Layout {
     pub(super) fn new(work: &Work, drawing: &Drawing, spare: f64) -> Layout {
-        let inner = rect(MARGIN, 0.0, drawing.width - 2.0 * MARGIN, 0.0);
+        let margin = if drawing.width >= super::WIDTH_WANTED { 2.0 * MARGIN } else { MARGIN };
+        let inner = rect(margin, 0.0, drawing.width - 2.0 * margin, 0.0);
         let is_wide = drawing.width >= ONE_ROW_WIDTH;
         let (mut layout, top) =
             if is_wide { wide(work, drawing, inner, spare / 2.0) } else { narrow(work, drawing, inner, spare / 2.0) };
@@ -87,7 +88,7 @@ fn rows_height(work: &Work) -> f64 {
 /// Also returns the top of the chart.
 fn wide(work: &Work, drawing: &Drawing, inner: Bounds, spare: f64) -> (Layout, f64) {
     const LINK: f64 = 44.0;
-    const SERVICE: f64 = 148.0;
+    const SERVICE: f64 = 172.0;
     /// The source and its own controls.
     const SOURCE_SEATS: f64 = 290.0;
     let is_full = drawing.tightness == Tightness::Full;

@@ -11,7 +11,7 @@ use super::layout::ROW_HEIGHT_MAX;
 use crate::kit::machine::{self, Band, Machine};
 use crate::kit::record::{Record, State};
 use crate::kit::{log, mark};
-use crate::paint::shape::{Bounds, Point, Shape, TextStyle, label, point, rect};
+use crate::paint::shape::{Bounds, Origin, Point, Shape, TextStyle, label, point, rect};
 use crate::paint::text::width_px;
 
 /// Between two records.
@@ -39,13 +39,13 @@ impl Slots {
     }
 }
 
-/// An order at its place. A copy of it that appears later sets out from here.
 pub(super) fn order_shape(key: String, order: &Order, (class, state): (&'static str, State), cell: Bounds) -> Shape {
     let record = Record::new(KeyColours::USUAL, Some(&order.key), Some(&order.value)).with_state(state);
     record.draw(Shape::new(key, point(cell.x, cell.y), class), Bounds { x: 0.0, y: 0.0, ..cell })
 }
 
-/// Adds the topic's machine, and returns the area for its records. `top` is the room above them, in a card.
+/// Adds the topic's machine, and returns its records' slots. `notes` are for a card and a row, and `top` is the room
+/// above a card's records.
 fn add_topic(drawing: &mut Drawing, log: &OrderLog, bounds: Bounds, notes: [String; 2], top: f64) -> Slots {
     let (key, name) = (format!("topic/{}", log.name), drawing.cast.name(&log.name));
     let (class, icon) = Machine::LEADER.crashed_if(!log.has_leader).look();
@@ -105,15 +105,19 @@ pub(super) fn add_input(drawing: &mut Drawing, log: &OrderLog, bounds: Bounds, s
         let class = if order.is_finished { "is-read" } else { "" };
         let offset = if is_card { order.offset.to_string() } else { String::new() };
         let offset = label(cell.width / 2.0, -9.0, offset, "ruler-number").styled(TextStyle::Offset).centred();
-        let origin = if order.is_new { Some(source) } else { None };
-        drawing.add_from(origin, order_shape(key, order, (class, state_of(order)), cell).text(offset));
+        let shape = order_shape(key, order, (class, state_of(order)), cell).text(offset);
+        // It has landed in the free slot, and moves on with the tape.
+        if drawing.is_flowing() && index + 1 == orders.len() && index + 2 == slots.count && orders[0] != log.orders[0] {
+            let origin = Origin::Offset(point(slots.at(index + 1).x - cell.x, 0.0));
+            drawing.add(Shape { origin: Some(origin), ..shape });
+        } else {
+            drawing.add_from(if order.is_new { Some(source) } else { None }, shape);
+        }
     }
     let beyond = orders.last().map_or(0, |last| log.end - last.offset - 1);
-    if beyond > 0 && is_card && log.has_leader {
+    if beyond > 0 && is_card && log.has_leader && bounds.width >= 280.0 {
         let more = label(-machine::PADDING, 21.0, format!("+{beyond} more"), "on-band").right_aligned();
-        let fits = bounds.width >= 280.0;
-        let shape = Shape::new("more".into(), point(bounds.right(), bounds.y), "cv-leading");
-        drawing.add(if fits { shape.text(more) } else { shape });
+        drawing.add(Shape::new("more".into(), point(bounds.right(), bounds.y), "cv-leading").text(more));
     }
     if let Some(offset) = log.committed {
         let x = slots.at(orders.partition_point(|order| order.offset < offset)).x - GAP / 2.0;

@@ -9,7 +9,7 @@ mod service;
 
 use kafka_lab_model::ids::Endpoint;
 use kafka_lab_picture::close_up::{Body, HandState, OrderLog, Work, WorkProgram};
-use kafka_lab_picture::consumer_chart::ConsumerChart;
+use kafka_lab_picture::consumer_chart::{ConsumerChart, SpanKind};
 use kafka_lab_play::toy::Site;
 
 use self::layout::Layout;
@@ -17,7 +17,7 @@ use super::drawing::{Drawing, Status, around, owner};
 use super::tight::{self, Tightness};
 use super::ways::Client;
 use crate::kit::wire::{self, Curve, Fault, Route};
-use crate::paint::shape::{Bounds, Point, Shape, point};
+use crate::paint::shape::{Bounds, Shape, point};
 use crate::pictures::consumer_chart::ChartCard;
 
 /// The widest that it is laid out, and the narrowest that it is enlarged from.
@@ -137,22 +137,26 @@ fn add_calling_wire(drawing: &mut Drawing, work: &Work, program: &WorkProgram, c
 /// Returns the picture's height. The tightest layout only has a card if there is room left for one.
 fn add_chart(drawing: &mut Drawing, work: &Work, area: Bounds) -> f64 {
     let Some(mut chart) = work.chart.clone() else { return area.y };
-    relabel(&mut chart, drawing);
+    adapt(&mut chart, drawing);
     let card = ChartCard::within(&chart, area);
     let is_optional = drawing.tightness == Tightness::Least;
     let height = if is_optional { card.as_ref().map_or(area.y, |card| card.bounds.bottom()) } else { area.bottom() };
     for shape in card.into_iter().flat_map(|card| card.shapes) {
         // A new span is there at once, or the card would flicker.
-        let (key, at): (_, Point) = (format!("chart/{}", shape.key).into(), shape.at);
-        drawing.add_from(Some(at), Shape { key, ..shape });
+        drawing.add_from(Some(shape.at), Shape { key: format!("chart/{}", shape.key).into(), ..shape });
     }
     height
 }
 
-fn relabel(chart: &mut ConsumerChart, drawing: &Drawing) {
+/// Gives the chart the lesson's names, and leaves out what would distract from the work.
+fn adapt(chart: &mut ConsumerChart, drawing: &Drawing) {
+    const ROUTINE_MS: i64 = 100;
     chart.subject = drawing.cast.label(&chart.subject);
     for member in &mut chart.members {
         member.name = drawing.cast.name(&member.name);
+        for lane in &mut member.lanes {
+            lane.spans.retain(|span| span.kind != SpanKind::Committing || span.ms() > ROUTINE_MS);
+        }
         // A toy comes before the step that explains the poll interval.
         if drawing.is_flowing() {
             member.longest_gap = None;

@@ -1,6 +1,6 @@
 //! A program, with the order that its poll loop or each of its workers has in hand.
 
-use kafka_lab_picture::close_up::{Hand, HandState, WorkProgram};
+use kafka_lab_picture::close_up::{Hand, HandState, Timer, WorkProgram};
 use kafka_lab_picture::cluster::Health;
 use kafka_lab_picture::record_card::RecordLocation;
 
@@ -12,7 +12,7 @@ use crate::kit::log;
 use crate::kit::machine::{self, Band};
 use crate::kit::mark::meter;
 use crate::kit::record::State;
-use crate::paint::shape::{Bounds, Origin, Point, Shape, TextStyle, grow, label, point, rect};
+use crate::paint::shape::{Bounds, Line, Origin, Point, Shape, TextStyle, grow, label, point, rect};
 use crate::paint::text::width_px;
 
 /// A narrower hand has no room for words beside its order.
@@ -34,14 +34,21 @@ pub(super) fn add(drawing: &mut Drawing, program: &WorkProgram, bounds: Bounds) 
     for (index, hand) in program.hands.iter().enumerate() {
         let key = format!("hand/{}/{index}", program.body.name);
         let area = Bounds { x: body.x + pitch * index as f64, width: pitch, ..body };
-        let shape = Shape::new(key.clone(), Point::default(), tone(hand));
-        let (shape, slot) = match program.hands.len() {
-            1 if area.width >= WORDS_WIDTH => with_words(shape, hand, area),
-            1 => without_words(shape, hand, area, String::new()),
-            _ => without_words(shape, hand, area, format!("worker {}", index + 1)),
+        let layout = match program.hands.len() {
+            1 if area.width >= WORDS_WIDTH => HandLayout::with_words(hand, area),
+            1 => HandLayout::without_words(area, String::new()),
+            _ => HandLayout::without_words(area, format!("worker {}", index + 1)),
         };
-        let has_memory = matches!(program.body.health, Health::Up | Health::Frozen);
-        drawing.add(if has_memory { log::slot(shape, slot) } else { shape });
+        let slot = layout.slot;
+        if matches!(program.body.health, Health::Up | Health::Frozen) {
+            drawing.add(log::slot(Shape::new(key.clone(), Point::default(), ""), slot));
+            drawing.add_from(Some(Point::default()), progress(&key, hand, layout.track));
+        }
+        // Each line is a shape of its own, so that none slides over another.
+        for (name, line) in layout.lines {
+            let shape = Shape::new(format!("{key}/{name}"), Point::default(), tone(hand));
+            drawing.add_from(Some(Point::default()), shape.text(line));
+        }
         let Some(order) = &hand.order else { continue };
         let cell =
             drawing.records.iter().find(|it| it.location == RecordLocation::new(order.partition, None, order.offset));
@@ -84,51 +91,56 @@ fn tone(hand: &Hand) -> &'static str {
     }
 }
 
-/// Adds how far its attempt or its wait has come.
-fn with_progress(shape: Shape, hand: &Hand, track: Bounds) -> Shape {
-    let progress = match hand.state {
-        HandState::Working { timer, .. } | HandState::Backoff(timer) | HandState::Delayed(timer) => {
-            (timer.total_ms - timer.left_ms, timer.total_ms)
-        }
-        HandState::Crashed { .. } | HandState::Halted => return shape,
-        _ => (0, 1),
+/// How far its attempt or its wait has come. Each has its own key, so that the bar never runs backwards.
+fn progress(key: &str, hand: &Hand, track: Bounds) -> Shape {
+    let (stage, timer) = match hand.state {
+        HandState::Working { timer, .. } => ("work", timer),
+        HandState::Backoff(timer) | HandState::Delayed(timer) => ("wait", timer),
+        _ => ("idle", Timer { left_ms: 1, total_ms: 1 }),
     };
-    meter(shape, track, progress, "tone-fill")
+    let offset = hand.order.as_ref().map_or(-1, |order| order.offset);
+    let shape = Shape::new(format!("{key}/{stage}/{offset}/{}", hand.failed_attempts), Point::default(), tone(hand));
+    meter(shape, track, (timer.total_ms - timer.left_ms, timer.total_ms), "tone-fill")
 }
 
-/// The order is at the left. Returns its place too.
-fn with_words(shape: Shape, hand: &Hand, area: Bounds) -> (Shape, Bounds) {
-    let is_high = area.height >= 74.0;
-    let side = if is_high { 52.0 } else { area.height.min(44.0) };
-    let top = area.y + ((area.height - side - if is_high { 22.0 } else { 0.0 }) / 2.0).floor();
-    let slot = rect(area.x + 2.0, top, side.max(36.0), side);
-    let x = if matches!(hand.state, HandState::Crashed { .. }) { slot.x + 4.0 } else { slot.right() + 10.0 };
-    let [headline, detail] = hand.lines();
-    let (track, baselines) = match is_high {
-        true => (rect(slot.x, slot.bottom() + 14.0, area.width - 4.0, 8.0), [top + 21.0, top + 41.0]),
-        false => (rect(x, slot.bottom() - 5.0, area.right() - x - 2.0, 5.0), [top + 12.0, top + side - 12.0]),
-    };
-    let fitting = |text: String, style| if width_px(&text, style) <= area.right() - x { text } else { String::new() };
-    let ink = if matches!(hand.state, HandState::Crashed { .. }) { "tone-fill" } else { "" };
-    let detail_baseline = if headline.is_empty() { baselines[0].midpoint(baselines[1]) } else { baselines[1] };
-    let shape = with_progress(shape, hand, track)
-        .text(label(x, baselines[0], fitting(headline, TextStyle::Bold), ink).styled(TextStyle::Bold))
-        .text(label(x, detail_baseline, fitting(detail, TextStyle::Small), "quiet"));
-    (shape, slot)
+struct HandLayout {
+    slot: Bounds,
+    track: Bounds,
+    /// Each with the name of its place.
+    lines: Vec<(&'static str, Line)>,
 }
 
-/// The order is above its progress, and under its `name` if there is room. Returns its place too.
-fn without_words(mut shape: Shape, hand: &Hand, area: Bounds, name: String) -> (Shape, Bounds) {
-    const NAME_LINE: f64 = 18.0;
-    let has_name = !name.is_empty() && area.height >= 70.0 && width_px(&name, TextStyle::Small) + 4.0 <= area.width;
-    let (above, below) = (if has_name { NAME_LINE } else { 0.0 }, if area.height >= 50.0 { 12.0 } else { 5.0 });
-    let height = (area.height - above - below).min(48.0);
-    let width = (area.width - 4.0).min(height.max(40.0));
-    let top = area.y + above + ((area.height - above - below - height) / 2.0).floor();
-    let slot = rect(area.center().x - width / 2.0, top, width, height);
-    if has_name {
-        shape = shape.text(label(area.center().x, top - 7.0, name, "quiet").centred());
+impl HandLayout {
+    /// The order is at the left.
+    fn with_words(hand: &Hand, area: Bounds) -> HandLayout {
+        let (is_high, has_crashed) = (area.height >= 74.0, matches!(hand.state, HandState::Crashed { .. }));
+        let side = if is_high { 52.0 } else { area.height.min(44.0) };
+        let top = area.y + ((area.height - side - if is_high { 22.0 } else { 0.0 }) / 2.0).floor();
+        let slot = rect(area.x + 2.0, top, side.max(36.0), side);
+        let x = slot.right() + 10.0;
+        let (track, baselines) = match is_high {
+            true => (rect(slot.x, slot.bottom() + 14.0, area.width - 4.0, 8.0), [top + 21.0, top + 41.0]),
+            false => (rect(x, slot.bottom() - 5.0, area.right() - x - 2.0, 5.0), [top + 12.0, top + side - 12.0]),
+        };
+        let [headline, detail] = hand.lines();
+        let headline = label(x, baselines[0], headline, if has_crashed { "tone-fill" } else { "" });
+        let mut lines =
+            vec![("headline", headline.styled(TextStyle::Bold)), ("detail", label(x, baselines[1], detail, "quiet"))];
+        lines.retain(|(_, line)| width_px(&line.text, line.style) <= area.right() - x);
+        HandLayout { slot, track, lines }
     }
-    let thickness = (below / 2.0).round();
-    (with_progress(shape, hand, rect(slot.x, slot.bottom() + below - thickness, width, thickness)), slot)
+
+    /// The order is above its progress, and under its `name` if there is room.
+    fn without_words(area: Bounds, name: String) -> HandLayout {
+        const NAME_LINE: f64 = 18.0;
+        let has_name = !name.is_empty() && area.height >= 70.0 && width_px(&name, TextStyle::Small) + 4.0 <= area.width;
+        let (above, below) = (if has_name { NAME_LINE } else { 0.0 }, if area.height >= 50.0 { 12.0 } else { 5.0 });
+        let height = (area.height - above - below).min(48.0);
+        let width = (area.width - 4.0).min(height.max(40.0));
+        let top = area.y + above + ((area.height - above - below - height) / 2.0).floor();
+        let (slot, thickness) = (rect(area.center().x - width / 2.0, top, width, height), (below / 2.0).round());
+        let track = rect(slot.x, slot.bottom() + below - thickness, width, thickness);
+        let name = ("name", label(area.center().x, top - 7.0, name, "quiet").centred());
+        HandLayout { slot, track, lines: if has_name { vec![name] } else { Vec::new() } }
+    }
 }

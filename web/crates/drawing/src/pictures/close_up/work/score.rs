@@ -21,7 +21,7 @@ pub(super) fn add(drawing: &mut Drawing, work: &Work, line: Bounds) {
     let mut figures: Vec<_> = work.figures().into_iter().filter(is_shown).collect();
     let name_px = |figure: &Figure| width_px(figure.1, TextStyle::Small);
     let number_px = |figure: &Figure| width_px(&figure.0.to_string(), TextStyle::Large);
-    let inline_px = |figure: &Figure| number_px(figure) + SPACE + name_px(figure);
+    let inline_px = |figure: &Figure| number_px(figure) + SPACE + width_px(figure.1, TextStyle::Body);
     let is_inline = figures.iter().map(|it| inline_px(it) + PADDING[0]).sum::<f64>() <= line.width;
     for spared in [Tone::Notice, Tone::Warning] {
         if figures.iter().map(|it| name_px(it) + SPACE).sum::<f64>() > line.width {
@@ -40,9 +40,9 @@ pub(super) fn add(drawing: &mut Drawing, work: &Work, line: Bounds) {
         let shape = Shape::new(format!("total/{name}"), point(place.center().x.round(), place.center().y), class);
         let (number, words) = (orders.to_string(), name.to_owned());
         drawing.add(if is_inline {
-            let x = (number_px(figure) - name_px(figure)) / 2.0;
+            let x = number_px(figure) + (SPACE - inline_px(figure)) / 2.0;
             let number = label(x - SPACE / 2.0, 7.0, number, "tone-fill").styled(TextStyle::Large).right_aligned();
-            shape.text(number).text(label(x + SPACE / 2.0, 7.0, words, "tone-text"))
+            shape.text(number).text(label(x + SPACE / 2.0, 7.0, words, "tone-text").styled(TextStyle::Body))
         } else {
             let number = label(0.0, -1.0, number, "tone-fill").styled(TextStyle::Medium).centred();
             shape.text(number).text(label(0.0, 13.0, words, "tone-text").centred())
