@@ -45,7 +45,7 @@
 #                `kafka-lab shell` (default: all transcripts). Here, --write updates the transcripts
 #   billing      runs the two consumers of "When the work fails" on `kafka-lab serve` and on a broker, under both group
 #                protocols, and follows their page. Without each of their safeguards, they must fail. Words such as
-#                `java kafka` or `without-key` select cases (default: all, 12 minutes). Needs Python 3, pip and curl
+#                `java kafka` or `without-key` select cases (default: all, 20 minutes). Needs Python 3, pip and curl
 #   consumer     puts your own consumer through the same faults (40 seconds). docs/test-your-client.md says what it has
 #                to do. It takes `--cluster lab|kafka`, `--protocol classic|consumer` and `--poll-interval SECONDS`.
 #                Needs Python 3 and pip, and Java only for `--cluster kafka`

@@ -106,7 +106,7 @@ def rebalance(trial: Trial) -> None:
     stop(trial, second)
     trial.wait("the first instance has both partitions", lambda: assignments(trial) == [[0, 1]])
     trial.api.mode = "up"
-    wait_for_commits(trial)
+    trial.wait("it resumes the partitions that were waiting during the rebalance", lambda: not trial.uncommitted())
 
 
 def kill(trial: Trial, process: subprocess.Popen) -> subprocess.Popen:

@@ -36,8 +36,6 @@ def follow(language: str, folder: Path, logs: Path) -> None:
                 command = command.replace("127.0.0.1:8092", lab.http)
                 command = command.replace("127.0.0.1:8099", shell["env"]["API_ADDRESS"])
                 subprocess.run(command, **shell, stderr=subprocess.DEVNULL, check=True)
-                # The lab's replies have no line break.
-                print(file=terminal, flush=True)
             if "run" in step:
                 process = subprocess.Popen(f"exec {step['run'][language]}", **shell, stderr=terminal, process_group=0)
                 running.callback(kill, process)
