@@ -68,7 +68,14 @@ fn an_order_behind_the_commit_is_only_lost_with_the_process_that_has_it() {
 fn a_step_leaves_out_the_orders_of_earlier_ones() {
     let story = format!("{OUTAGE}; mark step; send dee 40; wait 2s");
     let text = close_up("dead.letter.topic=dead-letters", &story).describe();
-    expect![[r#""#]].assert_eq(&text);
+    expect![[r#"
+        Orders: 1 charged, 0 charged twice, 0 never charged, 0 set aside, 0 to do.
+        Topic payments: dee 40. Committed offset: 4.
+        Consumer billing: waiting for an order.
+        The card API: up. Charged: dee 40.
+        Topic dead-letters: empty.
+        The longest gap between polls is 520 ms.
+        At 10 s (max.poll.interval.ms), billing would leave its group."#]].assert_eq(&text);
 }
 
 #[test]
@@ -87,5 +94,13 @@ fn the_service_lists_its_charges_in_their_own_order() {
     let story = "producer again; consumer retrier group.id=later topic=retries auto.offset.reset=earliest; \
                  process retrier producer=again service=card-api delay.ms=5s; service card-api down ms=1s; \
                  send ada 50; wait 2s; send ada 15; wait 6s";
-    expect![[r#""#]].assert_eq(&close_up("retry.topic=retries", story).describe());
+    expect![[r#"
+        Orders: 2 charged, 0 charged twice, 0 never charged, 0 set aside, 0 to do.
+        Topic payments: ada 50, ada 15. Committed offset: 2.
+        Consumer billing: waiting for an order.
+        The card API: up. Charged: ada 15, ada 50 (late).
+        Topic retries: ada 50. Committed offset: 1.
+        Consumer retrier: waiting for an order.
+        The longest gap between polls is 540 ms.
+        At 10 s (max.poll.interval.ms), billing would leave its group."#]].assert_eq(&close_up("retry.topic=retries", story).describe());
 }
