@@ -478,7 +478,7 @@ fn each_scene_takes_six_to_eight_minutes_and_an_optional_lesson_about_five() {
     let course = minutes.iter().filter(|(slug, _)| SceneId::from_slug(slug).is_some_and(|id| id.offset().is_some()));
     assert!(course.clone().count() > 0 && course.clone().all(|(_, minutes)| (6..=8).contains(minutes)), "{minutes:?}");
     // One lesson writes a whole program.
-    let allowed = |slug: &str| if slug == "failing-work" { 11..=13 } else { 4..=6 };
+    let allowed = |slug: &str| if slug == "failing-work" { 10..=12 } else { 4..=6 };
     assert!(minutes.iter().all(|(slug, minutes)| !is_optional(slug) || allowed(slug).contains(minutes)), "{minutes:?}");
 }
 

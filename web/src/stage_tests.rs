@@ -148,8 +148,9 @@ fn logs_stay_in_place_from_stop_to_stop() {
         05: [2, 2, 2] moves in 27 stops
         05a: [1, 3, 4] moves in 15 stops
         06: [1, 0, 1] moves in 29 stops
-        07: [0, 0, 0] moves in 27 stops
+        07: [0, 0, 0] moves in 25 stops
         08: [2, 2, 2] moves in 25 stops
+        failing-work: [0, 0, 0] moves in 33 stops
         share-groups: [0, 0, 0] moves in 13 stops
         tiered-storage: [2, 2, 2] moves in 10 stops
         follower-reads: [0, 0, 0] moves in 11 stops
