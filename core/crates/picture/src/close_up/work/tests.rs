@@ -75,7 +75,8 @@ fn a_step_leaves_out_the_orders_of_earlier_ones() {
         The card API: up. Charged: dee 40.
         Topic dead-letters: empty.
         The longest gap between polls is 520 ms.
-        At 10 s (max.poll.interval.ms), billing would leave its group."#]].assert_eq(&text);
+        At 10 s (max.poll.interval.ms), billing would leave its group."#]]
+    .assert_eq(&text);
 }
 
 #[test]
@@ -94,6 +95,7 @@ fn the_service_lists_its_charges_in_their_own_order() {
     let story = "producer again; consumer retrier group.id=later topic=retries auto.offset.reset=earliest; \
                  process retrier producer=again service=card-api delay.ms=5s; service card-api down ms=1s; \
                  send ada 50; wait 2s; send ada 15; wait 6s";
+    let text = close_up("retry.topic=retries", story).describe();
     expect![[r#"
         Orders: 2 charged, 0 charged twice, 0 never charged, 0 set aside, 0 to do.
         Topic payments: ada 50, ada 15. Committed offset: 2.
@@ -102,5 +104,6 @@ fn the_service_lists_its_charges_in_their_own_order() {
         Topic retries: ada 50. Committed offset: 1.
         Consumer retrier: waiting for an order.
         The longest gap between polls is 540 ms.
-        At 10 s (max.poll.interval.ms), billing would leave its group."#]].assert_eq(&close_up("retry.topic=retries", story).describe());
+        At 10 s (max.poll.interval.ms), billing would leave its group."#]]
+    .assert_eq(&text);
 }

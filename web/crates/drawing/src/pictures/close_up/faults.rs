@@ -182,7 +182,12 @@ impl Drawing {
         let is_first = self.buttons.iter().all(|button| button.link != Some(link));
         let area = areas.find(|area| is_first && self.has_room_for(*area))?;
         let name = format!("link between {} and {}", endpoint_name(link.from), endpoint_name(link.to));
-        self.buttons.push(Button { link: Some(link), ..Button::new(None, self.cast.label(name), area) });
+        let mut name = self.cast.label(name);
+        // A program's consumer and its producer have one label, but a link each.
+        if self.buttons.iter().any(|button| button.name == name) {
+            name.push_str(", for its writes");
+        }
+        self.buttons.push(Button { link: Some(link), ..Button::new(None, name, area) });
         Some(())
     }
 }

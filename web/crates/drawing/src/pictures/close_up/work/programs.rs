@@ -17,6 +17,8 @@ use crate::paint::text::width_px;
 
 /// A narrower hand has no room for words beside its order.
 const WORDS_WIDTH: f64 = 140.0;
+/// A lower one only has its headline.
+const TWO_LINES_HEIGHT: f64 = 38.0;
 
 /// One program takes the whole area, and several are rows.
 pub(super) fn places(area: Bounds, count: usize) -> impl Iterator<Item = Bounds> {
@@ -126,6 +128,7 @@ impl HandLayout {
         let headline = label(x, baselines[0], headline, if has_crashed { "tone-fill" } else { "" });
         let mut lines =
             vec![("headline", headline.styled(TextStyle::Bold)), ("detail", label(x, baselines[1], detail, "quiet"))];
+        lines.truncate(if side < TWO_LINES_HEIGHT { 1 } else { 2 });
         lines.retain(|(_, line)| width_px(&line.text, line.style) <= area.right() - x);
         HandLayout { slot, track, lines }
     }
