@@ -89,7 +89,7 @@ def resume_due_partitions():
 
 def on_revoke(consumer, revoked):
     # The next owner starts at the committed offset.
-    # This client would stay paused if they came back.
+    # Unpause them, or they would come back paused.
     consumer.resume(revoked)
     for lost in revoked:
         due.pop(lost.partition, None)
