@@ -9,6 +9,7 @@ use kafka_lab_sim::command::{Command, Script};
 use kafka_lab_sim::world::{Process, World};
 
 use super::findings::press;
+use super::second_opinion::served_again;
 use super::trial::Trial;
 
 const REASSURANCES: [&str; 2] = ["can still be written", "Nothing changed"];
@@ -43,7 +44,8 @@ pub(super) fn disagreements(trial: &Trial) -> Vec<String> {
         problems.push("danger: it omits the new leader");
     }
     let is_replay = matches!(trial.action.command(), Some(Command::Seek { .. } | Command::Deploy { .. }));
-    if is_replay && trial.outcome.records(&[FindingKind::Reprocessed]) > 0 {
+    // A card that is charged again is harm, however deliberate the replay.
+    if is_replay && trial.outcome.records(&[FindingKind::Reprocessed]) > served_again(trial) {
         problems.push("replay: it is reported as harm");
     }
     if ["gets nothing new.", "has no confirmation."].iter().any(|words| caption.contains(words)) {

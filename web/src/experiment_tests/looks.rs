@@ -20,6 +20,7 @@ use web_playback::player::storyboard::mentions;
 use web_widgets::lesson_cluster::lesson_frame;
 
 use super::picture;
+use super::programs::is_down;
 use super::trial::Stop;
 use crate::content_tests::scenes;
 
@@ -110,6 +111,8 @@ pub(super) fn unseen(action: &Action, stop: &Stop, folded: &mut FoldedRun) -> Op
             }
         };
         match *command {
+            // Its supervisor has started it again.
+            Command::Crash { at: at @ Endpoint::Consumer(_), .. } if !is_down(stop.run.end(), at) => {}
             Command::Crash { at, .. } | Command::Freeze { at } => {
                 let class = if matches!(command, Command::Crash { .. }) { "cv-crashed" } else { "cv-frozen" };
                 for (shape, _) in drawn.boxes_of(at) {

@@ -58,7 +58,8 @@ pub(super) fn texts(trial: &Trial, folded: &mut FoldedRun) -> Vec<String> {
 /// The numbers that go by a name, as in "5 to read", "5 orders to read" and "lag 5".
 fn values(texts: &[String], name: &str) -> BTreeSet<usize> {
     let mut values = BTreeSet::new();
-    for text in texts {
+    // In "billing 2: waiting for an order", the number is part of a name.
+    for text in texts.iter().flat_map(|text| text.split(": waiting for ")) {
         let words = text.split([' ', ',', '.', ':']).filter(|word| !word.is_empty());
         let is_unit = |word: &&str| ["record", "order", "still"].contains(&word.trim_end_matches('s'));
         let words: Vec<_> = words.filter(|word| !is_unit(word)).collect();

@@ -60,10 +60,21 @@ fn failed(world: &World) -> usize {
     world.producers.values().filter(|it| world.handler_with(it.id).is_none()).map(|it| it.given_up).sum()
 }
 
-/// A handler that has exited can't, so its outputs count as failed unless another member has redone them.
-fn failed_in_exited_handlers(world: &World) -> usize {
-    let has_exited = |id| world.handler_with(id).is_some_and(|it| is_down(world, it.into()));
-    world.producers.values().filter(|it| has_exited(it.id)).map(|it| it.given_up).sum()
+/// A handler can't once it has exited, or while a partition is offline. So its outputs count as failed unless they have
+/// been redone.
+fn failed_in_stopped_handlers(world: &World) -> usize {
+    let is_offline = !views(world).all(is_served);
+    let is_stopped = |id| world.handler_with(id).is_some_and(|it| is_offline || is_down(world, it.into()));
+    world.producers.values().filter(|it| is_stopped(it.id)).map(|it| it.given_up).sum()
+}
+
+/// The records whose work a service has done again since the action.
+pub(super) fn served_again(trial: &Trial) -> usize {
+    let twice = |world: &World| {
+        let served = world.services().values().flat_map(|service| service.served.values());
+        served.filter(|it| it.times > 1).count()
+    };
+    twice(trial.next.run.end()) - twice(&trial.before)
 }
 
 fn is_served(view: PartitionView<'_>) -> bool {
@@ -113,7 +124,9 @@ fn reading(trial: &Trial) -> [(usize, usize); 2] {
     let (run, after) = (&trial.next.run, trial.next.run.end());
     let (earlier, work) =
         (Work::until(run, trial.experiment.forked_at, &trial.before), Work::until(run, run.len(), after));
-    let repeats = work.repeated.len() - earlier.repeated.len();
+    // A service knows what it has done, whether or not a handler heard of it.
+    let has_service = !after.services().is_empty();
+    let repeats = if has_service { served_again(trial) } else { work.repeated.len() - earlier.repeated.len() };
     if after.consumers.values().all(|it| it.handler().is_some()) {
         let skips = passed_by_handlers(after, &work).saturating_sub(passed_by_handlers(&trial.before, &earlier));
         return [(repeats, repeats), (skips, skips)];
@@ -167,7 +180,7 @@ pub(super) fn disagreements(trial: &Trial) -> Vec<String> {
             },
         ),
         (vec![Duplicated], exactly(new(stored_twice))),
-        (vec![Failed, FailedButStored], (failures, failures + failed_in_exited_handlers(after))),
+        (vec![Failed, FailedButStored], (failures, failures + failed_in_stopped_handlers(after))),
     ];
     // A share group has no positions to go by.
     if after.consumers.keys().all(|id| after.share_consumer(*id).is_none()) {

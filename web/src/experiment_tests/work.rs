@@ -140,11 +140,17 @@ impl Work {
         event: &HandlerEvent,
         world: &World,
     ) -> Option<()> {
-        let HandlerEvent::Processed { offset, outcome, output, .. } = *event else { return None };
+        let (HandlerEvent::Processed { offset, .. }
+        | HandlerEvent::DeadLettered { offset, .. }
+        | HandlerEvent::Deferred { offset, .. }) = *event
+        else {
+            return None;
+        };
         let queue = self.queues.get_mut(&id)?;
         let place = queue.iter().rposition(|task| (task.entry.1, task.entry.2) == (partition, offset))?;
         let Task { entry, is_wanted, .. } = queue.drain(..=place).next_back()?;
         self.handled.insert(entry);
+        let HandlerEvent::Processed { outcome, output, .. } = *event else { return None };
         self.outcomes.insert(entry, outcome);
         let is_transactional = |id| world.producers[&id].settings.transactional_id.is_some();
         let is_undone = |output: RecordId| is_transactional(output.producer) && !self.standing.contains(&output);
