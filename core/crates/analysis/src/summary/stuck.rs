@@ -228,10 +228,8 @@ impl Summarizer {
         }
         let timeline = world.timeline(owner.id)?;
         let doing_since = timeline.poll_loop.at(world.tick)?.since.max(progress.worked_until);
-        let awaits_output = application.has_workers() && owner.is_handling();
-        if is_working(timeline, world.tick) && !awaits_output
-            || owner.process() == Process::Up && place.paused.is_some()
-        {
+        let is_busy = is_working(timeline, world.tick) && !(application.has_workers() && owner.is_handling());
+        if is_busy || owner.process() == Process::Up && place.paused.is_some() {
             return None;
         }
         if owner.is_handling() && owner.process() == Process::Up {
