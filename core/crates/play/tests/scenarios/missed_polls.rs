@@ -45,8 +45,8 @@ fn a_slow_record_is_blamed_although_quick_ones_took_most_of_the_interval() {
 #[test]
 fn a_blocked_commit_is_followed_to_its_cause() {
     let script = format!(
-        "{SET_UP} enable.auto.commit=false slow.ms=1s\nprocess c1 service=cards\nwait 6s\nsend p1 topic=orders value=slow
-        wait 500\ncut c1-1\nwait 12s\nheal c1-1\nwait 60s"
+        "{SET_UP} enable.auto.commit=false slow.ms=1s\nprocess c1 service=cards\nwait 6s
+        send p1 topic=orders value=slow\nwait 500\ncut c1-1\nwait 12s\nheal c1-1\nwait 60s"
     );
     let causes = Vec::from_iter(causes(&summary(&script)).iter().map(|it| it.cause));
     let awaited = Cause::Work(WorkCause::AwaitedCommit { consumer: ConsumerIndex(1) });
