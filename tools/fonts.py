@@ -33,7 +33,7 @@ ASCII = "".join(chr(code) for code in range(0x20, 0x7F))
 # Signs of code. Data has them in its first file; sentences have no use for them, and they weigh 1 KiB a cut.
 CODE = "#$&*<>@[\\]^_|~"
 # Quotation marks, dashes, and the signs that sentences about offsets use.
-SAID = "\u00a0·–—‘’“”…×−"
+SAID = "\u00a0·–—‘’“”…×÷−"
 # Western European names and words (the rest of Latin-1), and rarer signs.
 RARE = "".join(chr(code) for code in range(0xA1, 0x100) if chr(code) not in SAID) + "•↑↓"
 # Signs that only the monospace has, and the braces of a set. Prose borrows them from it (web/style/fonts.css).
