@@ -20,6 +20,9 @@ use super::attacking::Target;
 use super::board::Board;
 use web_platform::worker::{LazyWorker, Trade};
 
+/// A search that finds a fault usually needs fewer.
+const LONG_ATTACK_STATES: usize = 5_000;
+
 #[derive(Clone, PartialEq)]
 struct Point {
     neighbour: Neighbour,
@@ -52,10 +55,24 @@ impl Board {
         self.attacking.target.get()
     }
 
+    /// The solved design, or one that has withstood a long attack so far. The worker then starts while that goes on.
+    fn promising_target(self) -> Option<Target> {
+        let attacking = self.attacking;
+        let is_long = attacking.is_running.get() && attacking.states.get() >= LONG_ATTACK_STATES;
+        if is_long && !self.has_broken_promise() && !self.is_pasted() {
+            return attacking.target.get();
+        }
+        self.solved_target()
+    }
+
     /// `None` unless the design as it is now keeps every promise.
     fn search(self) -> Option<Search> {
         let (target, search) = (self.solved_target()?, self.frontier.0.get());
         Some(if search.target == Some(target) { search } else { Search::default() })
+    }
+
+    fn has_broken_promise(self) -> bool {
+        self.attacking.findings.read().iter().any(|(_, finding)| !finding.verdict.is_kept())
     }
 
     pub(super) fn is_seeking_neighbours(self) -> bool {
@@ -69,14 +86,21 @@ impl Board {
     }
 }
 
-/// Searches again whenever another design has kept every promise.
+/// Searches again whenever another design may keep every promise.
 fn use_search(board: Board) {
     let (worker, Frontier(search)) = (LazyWorker::default(), board.frontier);
+    let promising = Memo::new(move |_| board.promising_target());
     Effect::new(move |_| {
-        let Some(target) = board.solved_target().filter(|it| search.read_untracked().target.as_ref() != Some(it))
-        else {
+        let Some(target) = promising.get() else {
+            if board.has_broken_promise() && search.read_untracked().status == Status::Searching {
+                worker.stop();
+                search.set(Search::default());
+            }
             return;
         };
+        if search.read_untracked().target.as_ref() == Some(&target) {
+            return;
+        }
         let request = NeighbourRequest {
             brief: board.opened.read_value().source.clone(),
             design: target.system.topology.to_string(),

@@ -53,7 +53,28 @@ pub(super) fn applied(system: &System, changes: &[&(Knob, String)]) -> Option<Sy
 }
 
 pub(super) fn turned(one: &System, other: &System) -> Vec<Knob> {
-    KNOBS.into_iter().filter(|knob| values(one, *knob) != values(other, *knob)).collect()
+    let (own, theirs) = (all_values(one), all_values(other));
+    let mut turned = Vec::new();
+    for (index, knob) in KNOBS.into_iter().enumerate() {
+        if own[index] != theirs[index] {
+            turned.push(knob);
+        }
+    }
+    turned
+}
+
+/// The [`values`] of each of [`KNOBS`]. Listing a box's settings is slow, so this does it once.
+fn all_values(system: &System) -> [Vec<String>; KNOBS.len()] {
+    let mut all: [Vec<String>; KNOBS.len()] = Default::default();
+    for node in system.boxes() {
+        let settings = system.topology.settings(node, &system.context);
+        for (values, knob) in all.iter_mut().zip(KNOBS) {
+            if settings.contains(&Setting::Knob(knob)) {
+                values.push(system.get(node, Setting::Knob(knob)));
+            }
+        }
+    }
+    all
 }
 
 /// Whether the two have all of these knobs in the same positions.
