@@ -44,7 +44,7 @@ pub(crate) const CONSUMER: OptionSet = OptionSet {
         option(
             "enable.auto.commit",
             Value(|| consumer().auto_commit_ms.is_some().to_string()),
-            "Whether it commits as it polls. In version 3, as in Kafka, a group member does by default.",
+            "Whether it commits as it polls. From version 3, as in Kafka, a group member does by default.",
         ),
         option("auto.commit.interval.ms", Value(|| AUTO_COMMIT_MS.to_string()), "Time between automatic commits."),
         option(
