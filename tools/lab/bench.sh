@@ -3,6 +3,8 @@
 #
 #   NAME     a file in core/benches, or 'browser' for loading, seeks, frames and searches (default: all of those).
 #            'loop' times ./lab serve in a fresh clone, and how long edits take to appear.
+#            'pages' times each page's load and its main button.
+#            'commands' times each of the program's commands on a small and a large input.
 #            'against' builds the site, and measures it in turn with the hosted build in the folder FILTER.
 #            'serve' compares kafka-lab serve with a real Kafka ('compare'), and follows its memory ('memory'). It
 #            needs a JDK and Maven
@@ -20,6 +22,18 @@ if [[ $name == loop ]]; then
   need_browser_packages
   need_chromium
   exec node tests/browser/bench/loop.mjs
+fi
+if [[ $name == commands ]]; then
+  need_rust
+  need_browser_packages
+  compile_optimised_program
+  exec node tests/browser/bench/commands.mjs "$target/native/kafka-lab" "$@"
+fi
+if [[ $name == pages ]]; then
+  need_browser_packages
+  need_chromium
+  site_is_fresh || build_site
+  exec node tests/browser/bench/pages.mjs dist "$@"
 fi
 if [[ $name == against ]]; then
   other=${1:-}
@@ -45,7 +59,7 @@ if [[ $name == serve ]]; then
   exit
 fi
 if [[ -n $name && $name != browser ]]; then
-  names="$(basename -as .rs -- ./*/benches/*.rs | tr '\n' ' ')against browser loop serve"
+  names="$(basename -as .rs -- ./*/benches/*.rs | tr '\n' ' ')against browser commands loop pages serve"
   compgen -G "*/benches/$name.rs" >/dev/null ||
     wrong "there is no benchmark '$name'; there are: $names"
 fi

@@ -74,8 +74,11 @@ const BENCHMARKS = {
   "edits of the payments design": (address) => edits(address, SIX_BROKERS),
   "edits of six topics": (address) => edits(address, SIX_TOPICS),
   async loading(address) {
-    const [[, front], [, scene]] = [await load(browser, address, true), await load(browser, `${address}04/`, true)];
-    return { "front page": front, "scene 04": scene };
+    const times = {};
+    for (const folder of ["", "04/", "share-groups/", "incidents/advertised-address/"]) {
+      [, times[`/${folder}`]] = await load(browser, address + folder, true);
+    }
+    return times;
   },
 };
 

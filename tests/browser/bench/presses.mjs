@@ -7,7 +7,7 @@ import { animationFrames } from "../support/waiting.mjs";
 const PRACTICE = /\/(build|challenge-.*|deployment|search|pipeline|production|myths|card|extras)$/;
 
 /** The milliseconds from a press until the next frame is painted. The fast clock only scales `performance.now`. */
-const pressLatency = (control) => control.evaluate(async (element) => {
+export const pressLatency = (control) => control.evaluate(async (element) => {
   const start = Date.now();
   // Requested first, or it would also wait for the work that the press puts off until after that frame.
   const painted = new Promise((resolve) => void requestAnimationFrame(() => setTimeout(resolve)));

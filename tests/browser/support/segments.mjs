@@ -63,10 +63,10 @@ export const isChosen = (page, offset) =>
   }, offset);
 
 /**
- * 200 MB in four segments: one real batch, again and again, each with the base offset that is its turn. The CRC does
- * not cover it.
+ * Four segments of one real batch, again and again, each with the base offset that is its turn. The CRC does not cover
+ * it.
  */
-export function bigFolder() {
+export function bigFolder(segmentMegabytes = 50) {
   const path = join(scratchFolder(), "big-0");
   mkdirSync(path);
   const source = readFileSync(join(FIXTURES, "01-plain/create-time/plain-0", SEGMENT));
@@ -78,7 +78,7 @@ export function bigFolder() {
   let base = 0;
   for (let segment = 0; segment < 4; segment += 1) {
     const file = openSync(join(path, `${String(base).padStart(20, "0")}.log`), "w");
-    for (let megabyte = 0; megabyte < 50; megabyte += 1) {
+    for (let megabyte = 0; megabyte < segmentMegabytes; megabyte += 1) {
       for (let at = 0; at < times; at += 1, base += records) {
         piece.writeBigInt64BE(BigInt(base), at * batch.length);
       }
@@ -86,5 +86,5 @@ export function bigFolder() {
     }
     closeSync(file);
   }
-  return { path, batches: 200 * times, records: base };
+  return { path, batches: 4 * segmentMegabytes * times, records: base };
 }
