@@ -14,16 +14,25 @@ const { site, port, open, target } = parseArgs({
   },
 }).values;
 
+const PROGRESS_INTERVAL_MS = 15_000;
+
+/** @param {import("./dev/builder.mjs").Status} status */
+function printProgress({ progress }) {
+  const steps = Object.entries(progress).map(([name, done]) => `${name}: ${done}`);
+  if (steps.length > 0) console.log(`  ${steps.join("; ")}`);
+}
+
 /** Resolves with the lab's address once there is something to see. */
 async function start() {
   if (!target) return (await serve(site, { port: Number(port) })).address;
   const { startDevServer } = await import("./dev/server.mjs");
-  const { SCENE_STEPS } = await import("./dev/steps.mjs");
-  const { address, builder } = await startDevServer({ root: process.cwd(), target, site }, Number(port));
+  const { address, builder, scenesReady } = await startDevServer({ root: process.cwd(), target, site }, Number(port));
+  setInterval(() => printProgress(builder.status), PROGRESS_INTERVAL_MS);
   builder.buildAll();
-  await builder.settled(SCENE_STEPS);
+  await scenesReady();
   const { error, building } = builder.status;
   if (error) console.error("\nlab: the build failed. Fix the error above and save to build again.");
+  else if (building.includes("app")) console.log("· the lessons are ready; the other pages are still being built");
   else if (building.includes("worker")) console.log("· still building the worker; searches and log files wait for it");
   return address;
 }

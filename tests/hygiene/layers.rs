@@ -6,8 +6,15 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::text::{regex, without_comments};
 
 /// The crates in `web/crates`, and the pages, from the bottom up. Crates of one layer don't depend on each other.
-const LAYERS: [&[&str]; 7] =
-    [&["platform"], &["drawing"], &["playback"], &["widgets"], &["sandbox", "shop", "lesson"], &[PAGE], &["embed"]];
+const LAYERS: [&[&str]; 7] = [
+    &["platform"],
+    &["drawing"],
+    &["playback"],
+    &["widgets"],
+    &["sandbox", "shop", "lesson", "audit"],
+    &[PAGE],
+    &["embed", "app"],
+];
 /// Stands for every crate in `web/pages`.
 const PAGE: &str = "page";
 /// The core's crates that the platform doesn't depend on, so that an edit to one doesn't compile the whole app again.

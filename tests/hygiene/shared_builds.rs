@@ -54,6 +54,13 @@ fn trunk_reuses_the_development_build() {
 }
 
 #[test]
+fn the_course_is_served_without_waiting_for_the_canvas_or_the_audit() {
+    let course = resolved("--edges=no-dev --target=wasm32-unknown-unknown -p kafka-lab-web-app -p kafka-lab-pack");
+    let has = |name: &str| course.iter().any(|line| line.starts_with(&format!("kafka-lab-{name} ")));
+    assert!(has("page-scene") && !has("design") && !has("audit"), "{course:#?}");
+}
+
+#[test]
 fn the_development_build_compiles_no_core_crate_natively() {
     let native = resolved("--edges=no-dev -p kafka-lab-bindgen");
     let ours: Vec<_> = native.iter().filter_map(|line| line.strip_prefix("kafka-lab")?.split(' ').next()).collect();

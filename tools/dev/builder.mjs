@@ -8,12 +8,13 @@ import { EventEmitter, once } from "node:events";
  * @property {number} page Changes when open pages have to reload.
  * @property {number} style Changes when they have to reload their style sheets.
  * @property {string[]} building The steps that are running.
+ * @property {Record<string, string>} progress How far some of those have got.
  * @property {string} [error] The output of a step that failed and hasn't succeeded since.
  */
 
 export class Builder {
   /** @type {Status} */
-  status = { page: Date.now(), style: Date.now(), building: [] };
+  status = { page: Date.now(), style: Date.now(), building: [], progress: {} };
   /** @type {Set<string>} */
   #stale = new Set();
   /** @type {Set<string>} */
@@ -72,6 +73,16 @@ export class Builder {
     this.#events.emit("status");
   }
 
+  /**
+   * @param {string} name
+   * @param {string} progress
+   */
+  #report(name, progress) {
+    if (this.status.progress[name] === progress) return;
+    this.status.progress[name] = progress;
+    this.#events.emit("status");
+  }
+
   /** @param {Step} step */
   async #run({ name, run }) {
     // Cleared first, so that a save during the step runs it again.
@@ -79,7 +90,7 @@ export class Builder {
     this.#running.add(name);
     const started = performance.now();
     try {
-      const reload = await run();
+      const reload = await run((progress) => this.#report(name, progress));
       this.#errors.delete(name);
       if (reload) this.status[reload] += 1;
       console.log(`· ${name}: ${((performance.now() - started) / 1000).toFixed(1)} s`);
@@ -89,6 +100,7 @@ export class Builder {
       console.error(`· ${name} failed:\n${message}`);
     }
     this.#running.delete(name);
+    delete this.status.progress[name];
     this.#startReadySteps();
   }
 }

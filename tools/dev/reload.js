@@ -3,9 +3,10 @@ const loaded = new URL(import.meta.url).searchParams;
 const banner = Object.assign(document.createElement("pre"), { id: "build-status", role: "status" });
 /** @type {EventSource | undefined} */
 let events;
+let isAppBuilt = false;
 
 /** @param {import("./builder.mjs").Status} status */
-function show({ page, style, building, error }) {
+function show({ page, style, building, progress, error }) {
   if (String(page) !== loaded.get("page")) {
     events?.close();
     location.reload();
@@ -15,8 +16,16 @@ function show({ page, style, building, error }) {
       if (link.rel === "stylesheet") link.href = new URL(`?${style}`, link.href).href;
     }
   }
-  const progress = building.length > 0 && `Building the ${building.join(" and the ")}…`;
-  banner.textContent = [progress, error].filter(Boolean).join("\n\n");
+  const steps = building.map((name) => (progress[name] ? `${name} (${progress[name]})` : name));
+  const doing = steps.length > 0 && `Building the ${steps.join(" and the ")}…`;
+  banner.textContent = [doing, error].filter(Boolean).join("\n\n");
+  isAppBuilt = !building.includes("app") && !error;
+  reloadMissingPage();
+}
+
+/** During the first build, the course stands in for the app, and has a notice in place of each other page. */
+function reloadMissingPage() {
+  if (isAppBuilt && document.getElementById("still-building")) location.reload();
 }
 
 // A browser opens only six connections to a server, so hidden tabs and frames don't hold one.
@@ -29,4 +38,5 @@ function connectIfVisible() {
 
 document.body.append(banner);
 document.addEventListener("visibilitychange", connectIfVisible);
+addEventListener("hashchange", () => requestAnimationFrame(reloadMissingPage));
 connectIfVisible();

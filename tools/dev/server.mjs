@@ -8,7 +8,7 @@ import { watch } from "chokidar";
 import { serve } from "../server.mjs";
 import { Builder } from "./builder.mjs";
 import { WORKER_LOADER } from "./page.mjs";
-import { SOURCES, createSteps } from "./steps.mjs";
+import { SOURCES, createSteps, isFirstBuild, sceneSteps } from "./steps.mjs";
 
 /** @import { ServerResponse } from "node:http" */
 
@@ -25,8 +25,9 @@ export async function startDevServer(paths, port) {
   const subscribers = new Set();
   /** @param {ServerResponse} response */
   const sendStatus = (response) => response.write(`data: ${JSON.stringify(builder.status)}\n\n`);
+  const hasCourseFirst = isFirstBuild(paths.target);
   /** @type {Builder} */
-  const builder = new Builder(createSteps(paths), () => subscribers.forEach(sendStatus));
+  const builder = new Builder(createSteps(paths, { hasCourseFirst }), () => subscribers.forEach(sendStatus));
 
   /** @param {ServerResponse} response */
   function subscribe(response) {
@@ -79,5 +80,10 @@ export async function startDevServer(paths, port) {
   });
   watcher.on("all", (_, path) => isEditorFile(path) || builder.invalidate(path));
   await once(watcher, "ready");
-  return { address: server.address, builder, close: () => Promise.all([watcher.close(), server.close()]) };
+  return {
+    address: server.address,
+    builder,
+    scenesReady: () => builder.settled(sceneSteps(hasCourseFirst)),
+    close: () => Promise.all([watcher.close(), server.close()]),
+  };
 }

@@ -3,6 +3,7 @@ import { statSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
+import { cargoBuild } from "./cargo.mjs";
 import { run } from "./command.mjs";
 import { Packer } from "./packer.mjs";
 import { writePage } from "./page.mjs";
@@ -17,7 +18,8 @@ import { writePage } from "./page.mjs";
  * @property {string} name
  * @property {RegExp[]} inputs Match the step's sources, by their paths in the repository.
  * @property {string[]} [after] The steps that have to finish first, if they are due too.
- * @property {() => Promise<"page" | "style" | undefined>} run Resolves with what an open page has to reload.
+ * @property {(report: (progress: string) => void) => Promise<"page" | "style" | undefined>} run Resolves with what an
+ *   open page has to reload.
  */
 
 /** Every step's inputs are below these. */
@@ -25,8 +27,8 @@ export const SOURCES = [
   "core", "web", "index.html", "Cargo.toml", "Cargo.lock", "tests/results", "tests/interop/scripts",
 ];
 
-/** A scene can run once these steps are done. */
-export const SCENE_STEPS = ["styles", "page", "content", "app"];
+/** A scene can run once these steps are done, and either the course or the app. */
+const SCENE_STEPS = ["styles", "page", "content"];
 
 const MANIFESTS = /(^|\/)Cargo\.(toml|lock)$/;
 const CORE = /^core\/crates\//;
@@ -48,19 +50,26 @@ const WASM = "--target wasm32-unknown-unknown --features kafka-lab-web/dev " +
 /** @param {string} path */
 const modifiedAt = (path) => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
 
+/** @type {(target: string, binary: string) => string} */
+const wasmOf = (target, binary) => join(target, `wasm32-unknown-unknown/debug/${binary}.wasm`);
+
+/**
+ * Whether the app has never been compiled. The server then shows the course by itself in the meantime.
+ * @param {string} target
+ */
+export const isFirstBuild = (target) => modifiedAt(wasmOf(target, "kafka-lab-web")) === 0;
+
+/** @param {boolean} hasCourseFirst */
+export const sceneSteps = (hasCourseFirst) => [...SCENE_STEPS, hasCourseFirst ? "course" : "app"];
+
 /**
  * @param {Paths} paths
+ * @param {{ hasCourseFirst?: boolean }} [options]
  * @returns {Step[]}
  */
-export function createSteps({ root, target, site }) {
+export function createSteps({ root, target, site }, { hasCourseFirst = false } = {}) {
   const packerFolder = join(target, "lab-packer");
   const packer = new Packer(root, packerFolder);
-
-  /** @param {string} args */
-  async function cargoBuild(args) {
-    await run(root, ["cargo", "build", ...args.split(" ")], (text) => process.stderr.write(text));
-    return undefined;
-  }
 
   /**
    * Runs wasm-bindgen unless its output is up to date, and resolves with whether it ran.
@@ -68,7 +77,7 @@ export function createSteps({ root, target, site }) {
    * @param {string} folder
    */
   async function bind(binary, folder, name = binary) {
-    const wasm = join(target, `wasm32-unknown-unknown/debug/${binary}.wasm`);
+    const wasm = wasmOf(target, binary);
     if (modifiedAt(wasm) < modifiedAt(join(folder, `${name}_bg.wasm`))) return false;
     const flags = ["--no-demangle", `--out-dir=${folder}`, `--out-name=${name}`];
     await run(root, [join(target, "tool/kafka-lab-bindgen"), ...flags, wasm]);
@@ -82,16 +91,25 @@ export function createSteps({ root, target, site }) {
   }
 
   /** @type {Step["run"]} */
-  async function buildApp() {
-    await cargoBuild(`${WASM} --bin kafka-lab-web`);
-    return (await bind("kafka-lab-web", site)) ? "page" : undefined;
+  async function buildCourse(report) {
+    await cargoBuild(root, `${WASM} -p kafka-lab-web-app --bin kafka-lab-course`, report);
+    await bind("kafka-lab-course", site, "kafka-lab-web");
+    return "page";
   }
 
   /** @type {Step["run"]} */
-  async function buildWorker() {
+  async function buildApp(report) {
+    // A reader who has started the course keeps their place. reload.js reloads the pages that were missing.
+    const replacesCourse = hasCourseFirst && isFirstBuild(target);
+    await cargoBuild(root, `${WASM} --bin kafka-lab-web`, report);
+    return (await bind("kafka-lab-web", site)) && !replacesCourse ? "page" : undefined;
+  }
+
+  /** @type {Step["run"]} */
+  async function buildWorker(report) {
     // A page that asks for the first worker waits for it, so that page needs no reload.
     const existed = modifiedAt(join(site, "dev-worker_bg.wasm")) > 0;
-    await cargoBuild(`${WASM} --bin kafka-lab-worker`);
+    await cargoBuild(root, `${WASM} --bin kafka-lab-worker`, report);
     return (await bind("kafka-lab-worker", site, "dev-worker")) && existed ? "page" : undefined;
   }
 
@@ -116,14 +134,15 @@ export function createSteps({ root, target, site }) {
     {
       name: "bindings tool",
       inputs: [MANIFESTS, /^web\/bindgen\//],
-      run: () => cargoBuild("--quiet --profile tool -p kafka-lab-bindgen"),
+      run: (report) => cargoBuild(root, "--profile tool -p kafka-lab-bindgen", report),
     },
     {
       name: "content compiler",
       inputs: [MANIFESTS, CORE, COMPILER, PACKER],
-      run: () => cargoBuild(`${WASM} --bin kafka-lab-pack`),
+      run: (report) => cargoBuild(root, `${WASM} --bin kafka-lab-pack`, report),
     },
-    { name: "app", inputs: [MANIFESTS, CORE, COMPILER, WORKER, APP], after: tools, run: buildApp },
+    ...(hasCourseFirst ? [{ name: "course", inputs: [], after: tools, run: buildCourse }] : []),
+    { name: "app", inputs: [MANIFESTS, CORE, COMPILER, WORKER, APP], after: [...tools, "course"], run: buildApp },
     { name: "content", inputs: [MANIFESTS, CORE, COMPILER, PACKER, CONTENT], after: tools, run: buildContent },
     { name: "worker", inputs: [MANIFESTS, CORE, WORKER], after: ["app"], run: buildWorker },
   ];

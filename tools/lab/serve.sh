@@ -1,7 +1,8 @@
 # sets up what is missing, builds the lab and serves it on this machine
 # usage: ./lab serve [--port N] [--open] [--release [--watch]]
 #
-# By default this is a development build. Saving a file rebuilds what depends on it and reloads the page.
+# By default this is a development build. The first time, the lessons are served while the other pages still compile.
+# Saving a file rebuilds what depends on it and reloads the page.
 #
 #   --port N    use this port instead of 8080; 0 picks a free one
 #   --open      open the page in your browser
@@ -31,7 +32,7 @@ done
 
 if [[ $release == no ]]; then
   need_dev_tools
-  say "building the lab; the first build takes four to eight minutes on two cores"
+  say "building the lab: its content compiler, the course, then the other pages. The first time takes several minutes"
   exec "${serve[@]}" --site "$dev_site" --target "$target"
 fi
 

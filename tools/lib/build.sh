@@ -122,7 +122,8 @@ clippy_native() {
   clippy --config profile.dev.build-override.debug-assertions=false --workspace --all-targets --keep-going
 }
 clippy_wasm() {
-  clippy --target wasm32-unknown-unknown -p kafka-lab-web -p kafka-lab-pack --features kafka-lab-web/split
+  clippy --target wasm32-unknown-unknown -p kafka-lab-web -p kafka-lab-web-app -p kafka-lab-pack \
+    --features kafka-lab-web/split
 }
 
 # gather_late SITE — what is loaded late besides the app's own files: the worker.

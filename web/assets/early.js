@@ -1,5 +1,6 @@
 // Before the first paint: the paper and text that the reader chose, or in a frame the page around it.
-// What the app writes: web/src/shell/settings.rs. What a frame's address says: web/crates/embed/src/options.rs.
+// What the app writes: web/crates/app/src/shell/settings.rs.
+// What a frame's address says: web/crates/embed/src/options.rs.
 const embed = /^#\/embed\b[^?]*\??(.*)/.exec(location.hash);
 let chosen = "";
 try {

@@ -53,6 +53,8 @@ pub mod notices {
     pub const USE_SHARE: &str = "Use Share to keep it.";
     pub const LOADING: &str = "Loading the scene\u{2026}";
     pub(crate) const PART_LOADING: &str = "Loading\u{2026}";
+    pub const STILL_BUILDING: &str = "This page is still being built, and will open by itself in a minute or two. The \
+        lessons are ready now.";
     pub const BAD_LESSON: &str = "This lesson can't be opened.";
     pub const NOT_LOADED: &str = "This scene couldn't be loaded.";
     pub const PART_NOT_LOADED: &str = "This part of the page couldn't be loaded. ";

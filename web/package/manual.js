@@ -1,4 +1,5 @@
-// The manual's search is the app's, which is only loaded when someone asks for it (web/src/shell/search.rs).
+// The manual's search is the app's, which is only loaded when someone asks for it
+// (web/crates/app/src/shell/search.rs).
 (() => {
   const place = /** @type {HTMLElement} */ (document.getElementById("manual-search"));
   const button = /** @type {HTMLButtonElement} */ (place.querySelector("button"));

@@ -1,10 +1,11 @@
 //! What `web/site` asks of the app at build time: the pages, and the files that are loaded late.
 
-use crate::{App, title_of};
+use crate::other_page;
 use leptos::prelude::RenderHtml;
 use leptos::prelude::*;
 use page_front::thumbnails;
 use page_incidents as incidents;
+use web_app::{App, title_of};
 use web_platform::content::{Content, file_for, packed};
 use web_platform::course::SceneId;
 use web_platform::links::{Depth, folder_of};
@@ -48,15 +49,22 @@ pub fn pages() -> Vec<Page> {
     std::iter::once(page(&Route::Front)).chain(scenes).chain(others).chain(incidents).collect()
 }
 
-/// The chunks that `preload.rs` waits for, so that a page can fetch them early.
+/// The chunks that `web_app`'s `preload.rs` waits for, so that a page can fetch them early.
 fn first_chunks(route: &Route) -> Vec<&'static str> {
+    const STEPS: [&str; 3] = ["steps", "features", "external"];
     match route {
         Route::Front => vec!["front"],
-        Route::Incidents { .. } => vec!["incidents"],
-        Route::Checker { .. } => vec!["steps"],
+        Route::Incidents { .. } => vec!["incidents", "features"],
+        Route::Checker { .. } => STEPS.to_vec(),
         Route::Scene { scene, .. } if *scene != SceneId::CANVAS => {
-            let chunks = [("lesson", true), ("close_up", scene.is_optional()), ("steps", !scene.has_opener())];
-            chunks.into_iter().filter_map(|(name, is_needed)| is_needed.then_some(name)).collect()
+            let mut chunks = vec!["lesson"];
+            if scene.is_optional() {
+                chunks.extend(["close_up", "features"]);
+            }
+            if !scene.has_opener() {
+                chunks.extend(STEPS);
+            }
+            chunks
         }
         _ => Vec::new(),
     }
@@ -85,12 +93,12 @@ pub(crate) fn page(route: &Route) -> Page {
             Route::Teachers => page_author::teachers::words::LEAD.to_owned(),
             Route::Review { .. } => web_platform::course::words::REVIEW_LEAD.to_owned(),
             Route::OpeningDay { .. } => page_day::words::LEAD.to_owned(),
-            Route::Audit => web_widgets::audit::words::LEAD.to_owned(),
+            Route::Audit => web_audit::words::LEAD.to_owned(),
             Route::Conformance => page_reference::conformance::words::LEAD.to_owned(),
             _ => route.page().map_or(words::SITE_DESCRIPTION, |page| page.summary).to_owned(),
         };
         let route = RwSignal::new(route.clone());
-        (leptos::view! { <App route content/> }.to_html(), description)
+        (leptos::view! { <App route content other_page/> }.to_html(), description)
     });
     let shows_late_parts = matches!(
         route,

@@ -9,7 +9,10 @@ use std::sync::Arc;
 
 use kafka_lab_picture::close_up::{Content, Kind};
 use kafka_lab_play::toy::{ControlKind, Game, Toy};
+use kafka_lab_sim::command::Script;
+use kafka_lab_sim::timeline::Run;
 use web_platform::content::OpenerText;
+use web_platform::course::SceneId;
 
 use crate::content_tests::scenes;
 
@@ -27,6 +30,35 @@ fn toys() -> impl Iterator<Item = (String, Arc<Toy>)> {
         OpenerText::Wires => None,
         OpenerText::Toy(toy) => Some((scene.slug, Arc::new(*toy))),
     })
+}
+
+/// Their pages start before the features' handlers have arrived (`SceneId::may_use_features`).
+#[test]
+fn the_courses_stories_and_toys_use_no_optional_feature() {
+    let is_checked = |slug: &str| SceneId::from_slug(slug).is_some_and(|scene| !scene.may_use_features());
+    let play = |script: &str| Run::play(&Script::parse(script).script);
+    let course: Vec<_> = scenes().into_iter().filter(|scene| is_checked(&scene.slug)).collect();
+    assert_eq!(course.len(), 13);
+    for scene in course {
+        let summary = scene.summary.and_then(|summary| summary.script);
+        for script in summary.iter().chain([&scene.script]) {
+            assert!(play(script).end().features().is_none(), "{}", scene.slug);
+        }
+    }
+    for (name, game) in games().filter(|(name, _)| is_checked(name)) {
+        for (index, control) in game.toy().controls.iter().enumerate() {
+            for position in 0..control.values.len().max(1) {
+                let mut game = game.clone();
+                match control.kind {
+                    ControlKind::Button => game.press(index),
+                    ControlKind::Key => {}
+                    _ => game.turn(index, position),
+                }
+                game.advance(FRAME_MS);
+                assert!(!game.uses_features(), "{name}: {} at {position}", control.id);
+            }
+        }
+    }
 }
 
 fn game(scene: &str) -> Game {

@@ -3,13 +3,14 @@ import assert from "node:assert/strict";
 import { mock, test } from "node:test";
 
 import { Builder } from "../../../tools/dev/builder.mjs";
-import { SCENE_STEPS, createSteps } from "../../../tools/dev/steps.mjs";
+import { readOutput } from "../../../tools/dev/cargo.mjs";
+import { createSteps, sceneSteps } from "../../../tools/dev/steps.mjs";
 
 for (const method of ["log", "error"]) mock.method(console, method, () => {});
 
 /** A builder with the real steps' inputs, which calls `run` with a step's name instead of building. */
-function dryBuilder(run) {
-  const steps = createSteps({ target: "target" });
+function dryBuilder(run, options) {
+  const steps = createSteps({ target: "target" }, options);
   return new Builder(steps.map((step) => ({ ...step, run: async () => void (await run(step.name)) })), () => {});
 }
 
@@ -47,11 +48,30 @@ test("a scene can run while the worker is still being built", async () => {
   let finishWorker;
   const builder = dryBuilder((name) => name === "worker" && new Promise((resolve) => (finishWorker = resolve)));
   const built = builder.buildAll();
-  await builder.settled(SCENE_STEPS);
+  await builder.settled(sceneSteps(false));
   assert.deepEqual(builder.status.building, ["worker"]);
   finishWorker();
   await built;
   assert.deepEqual(builder.status.building, []);
+});
+
+test("the first time, a scene can run while the app is still being built, and the course is built once", async () => {
+  const [ran, app] = [[], Promise.withResolvers()];
+  const builder = dryBuilder((name) => ran.push(name) && name === "app" && app.promise, { hasCourseFirst: true });
+  const built = builder.buildAll();
+  await builder.settled(sceneSteps(true));
+  assert.deepEqual(builder.status.building, ["app"]);
+  app.resolve();
+  await built;
+  await builder.invalidate("web/crates/app/src/lib.rs");
+  assert.deepEqual(ran.filter((name) => ["course", "app"].includes(name)), ["course", "app", "app"]);
+});
+
+test("Cargo's progress is reported, and its errors are kept", () => {
+  const output = "   Compiling a v1.0.0\n    Building [=>   ] 3/40: a, b    \r    Building [==>  ] 9/40: b\r" +
+    "\x1b[Kerror: mismatched types\n";
+  assert.deepEqual(readOutput(output), { progress: "9 of 40 crates", rest: "error: mismatched types\n" });
+  assert.deepEqual(readOutput("warning: unused\n"), { progress: undefined, rest: "warning: unused\n" });
 });
 
 test("an error stays until its own step succeeds", async () => {

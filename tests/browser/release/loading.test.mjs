@@ -66,6 +66,35 @@ test("a chunk may fail: the page says so and still plays, and a second attempt m
   assert.equal(await notice.count(), 0);
 });
 
+for (const [folder, name, result] of [
+  ["", "Crash a broker", (page) => page.getByRole("button", { name: /^Bring broker . back/ })],
+  ["04/", "Start", (page) => page.locator(".toy-pause", { hasText: "Pause" })],
+  ["04/", "Search the lab", (page) => page.locator("dialog[open] input")],
+]) {
+  test(`on /${folder}, a press on “${name}” before the app runs is shown at once, and answered later`, async () => {
+    const [page, wasm] = [await lab.open("about:blank", { waitForApp: false, width: 390 }), Promise.withResolvers()];
+    await page.route(/_bg\.wasm$/, (route) => wasm.promise.then(() => route.continue()));
+    await page.goto(lab.address + folder, { waitUntil: "commit" });
+    const button = page.getByRole("button", { name, exact: true });
+    // An impatient reader's second press doesn't undo the first.
+    await button.dblclick();
+    await button.and(page.locator("[data-pressed]")).waitFor();
+    wasm.resolve();
+    await result(page).waitFor();
+    await closeClean(page);
+  });
+}
+
+test("a toy answers a fault without any later pack", async () => {
+  const page = await lab.open("about:blank", { waitForApp: false });
+  await routeLatePacks(page, () => {});
+  await page.goto(`${lab.address}04/`);
+  await page.locator("html[data-app=running]").waitFor();
+  await page.locator(".toy-crash").first().click();
+  await page.locator(".toy .stage-caption", { hasText: /down|crash/ }).waitFor();
+  await closeClean(page);
+});
+
 test("the wasm is fetched once for both stages", async () => {
   const page = await lab.open(course.address, { waitForApp: false });
   const fetched = [];

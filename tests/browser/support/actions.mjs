@@ -2,7 +2,7 @@
 
 /** A button on the picture, once the story has come to rest. */
 export const handle = (page, name) =>
-  page.getByRole("button", { name }).and(page.locator(".handle:not(.is-in-motion)"));
+  page.getByRole("button", { name }).and(page.locator(".handle:not(.is-in-motion, [data-pressed])"));
 
 /** A button on the open card. */
 export const onCard = (page, name) => page.locator(".explanation").getByRole("button", { name }).first();

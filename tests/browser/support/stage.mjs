@@ -7,7 +7,7 @@ export const moment = async (page) => Number(await page.locator(".track").getAtt
 /** Waits until nothing plays. A scene's opening has no transport. */
 export const isStill = (page) =>
   page.waitForFunction(() => document.querySelector(".transport-play")?.textContent.trim() !== "Pause"
-    && !document.querySelector('.experiment-controls[aria-busy="true"]'));
+    && !document.querySelector('.experiment-controls[aria-busy="true"], [data-pressed]'));
 
 /** Skips the animation: seeks to the end of the run, or to an open question before it. */
 export const seekToEnd = (page) => page.locator(".track").press("End");

@@ -10,11 +10,23 @@ use serde::Deserialize;
 
 use crate::disk;
 
-pub(crate) fn read(content: &Path, scenes: &[Scene]) -> Result<CanvasText, String> {
-    let briefs = kafka_lab_design::course::BRIEFS.iter().map(|&(slug, source)| (slug.into(), source.into())).collect();
+pub(crate) fn read(content: &Path, briefs: &Path, scenes: &[Scene]) -> Result<CanvasText, String> {
+    let briefs = read_briefs(briefs)?;
     let cards =
         scenes.iter().filter_map(|scene| Some((scene.text.slug.clone(), scene.practice.as_ref()?.card.clone())));
     Ok(CanvasText { briefs, cards: cards.collect(), lessons: lessons(&content.join("settings.toml"), scenes)? })
+}
+
+/// Each slug and source. A file's name has its place in the order, and then its slug: `05-payments.toml`.
+fn read_briefs(folder: &Path) -> Result<Vec<(String, String)>, String> {
+    let mut briefs = Vec::new();
+    for path in disk::list(folder, 1)? {
+        let name = path.file_name().unwrap_or_default().to_string_lossy();
+        if let Some((_, slug)) = name.strip_suffix(".toml").and_then(|stem| stem.split_once('-')) {
+            briefs.push((slug.to_owned(), disk::read_text(&path)?));
+        }
+    }
+    Ok(briefs)
 }
 
 fn lessons(path: &Path, scenes: &[Scene]) -> Result<Vec<(String, StepLink)>, String> {

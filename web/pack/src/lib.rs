@@ -43,7 +43,7 @@ pub fn pack(root: &Path, cache: &Cache) -> Result<Files, String> {
     let glossary: Glossary = disk::read_toml(&path)?;
     let definitions = glossary.compile(&scenes).map_err(|error| format!("{}: {error}", path.display()))?;
     scenes.iter_mut().for_each(|scene| glossary.mark(scene));
-    let canvas = canvas::read(&content, &scenes)?;
+    let canvas = canvas::read(&content, &root.join("core/crates/design/briefs"), &scenes)?;
     let answers = answers::read(&content)?;
     let incidents = incidents::read(&content, &scenes, &incidents::targets(&scenes, &canvas, &answers)?)?;
     let (errors, tutorials) = (incidents::read_errors(&content)?, clients::read(&content)?);

@@ -20,8 +20,8 @@
 //!   it as a `<meta>` too (without `frame-ancestors`, which only works as a header), for hosts that set no headers.
 //! - `web/style/*.css` become one style sheet, in order of their paths; each folder there another, as in `late.css`.
 //!   `url("fonts/x.woff2")` in it means `web/assets/fonts/x.woff2`.
-//! - `web/assets/early.js` runs before the first paint (the reader's theme); keep it tiny. `translation.js` is
-//!   appended to it.
+//! - `web/assets/early.js` runs before the first paint (the reader's theme); keep it tiny. `presses.js` and
+//!   `translation.js` are appended to it.
 
 mod bundle;
 mod compact;
@@ -125,7 +125,10 @@ fn make(wasm: &Path, late: &Path, out: &Path) -> Result<usize, Problem> {
     let boot = site.add("boot.js", minified(&boot, Language::Js)?.as_bytes())?;
     let (sheet, fonts) = styles::gather(&mut site, Path::new("web"))?;
     let style = site.add("style.css", sheet.as_bytes())?;
-    let early = files::text(Path::new("web/assets/early.js"))? + &files::text(Path::new("web/assets/translation.js"))?;
+    let mut early = String::new();
+    for name in ["early.js", "presses.js", "translation.js"] {
+        early += &files::text(&Path::new("web/assets").join(name))?;
+    }
     let early = minified(&early, Language::ClassicJs)?;
     let early = site.add("early.js", early.as_bytes())?;
     site.write(RECOVERY, include_bytes!("../recovery.js"))?;

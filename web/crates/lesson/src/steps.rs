@@ -21,11 +21,11 @@ mod program;
 mod question_stop;
 pub mod reading;
 mod standing;
+mod story;
 mod tools;
 
 use std::sync::Arc;
 
-use kafka_lab_content::picture::Pacing;
 use kafka_lab_picture::frame::Terms;
 use kafka_lab_play::link::Place;
 use kafka_lab_sim::timeline::BranchId;
@@ -68,7 +68,7 @@ pub struct Steps {
     scene: SceneId,
     text: StoredValue<Arc<SceneText>>,
     route: Signal<Route>,
-    /// Of each beat, in order.
+    /// Of each beat, in order. Empty until the story has been played.
     stretches: StoredValue<Vec<Stretch>>,
     pub current: Memo<Step>,
     /// The step that the stage has been made ready for. What is shown of a step follows this.
@@ -99,20 +99,22 @@ pub struct Steps {
 }
 
 impl Steps {
-    pub fn new(lab: Lab, scene: SceneId, text: Arc<SceneText>, route: Signal<Route>) -> Self {
-        lab.set_pacing(Pacing::of(&text.beats));
-        lab.playback.storyboard.set_value(crate::storyboard::of_steps(&text, &lab.lesson()));
-        let stretches = Stretch::all(&text, &lab.lesson());
-        let begins: Vec<Moment> = stretches.iter().map(|stretch| stretch.begins).collect();
-        let read = Arc::clone(&text);
-        let current = Memo::new(move |_| route.with(|route| step_of(&read, &begins, lab, route)));
+    fn of_stretches(
+        lab: Lab,
+        scene: SceneId,
+        text: Arc<SceneText>,
+        route: Signal<Route>,
+        stretches: Vec<Stretch>,
+    ) -> Self {
+        let (stretches, read) = (StoredValue::new(stretches), Arc::clone(&text));
+        let current = Memo::new(move |_| step_of(&read, &stretches.read_value(), lab, &route.read()));
         let progress = Progress::use_context();
         let steps = Steps {
             lab,
             scene,
             text: StoredValue::new(text),
             route,
-            stretches: StoredValue::new(stretches),
+            stretches,
             current,
             opened: RwSignal::new(current.get_untracked()),
             progress,
@@ -348,10 +350,9 @@ impl Steps {
     }
 }
 
-/// The step that a route names; without a name the first, or the beat of the moment that is named. `begins`: where each
-/// beat does.
-fn step_of(text: &SceneText, begins: &[Moment], lab: Lab, route: &Route) -> Step {
-    let Route::Scene { beat, query, .. } = route else { return Step::Beat(0) };
+/// The step that a route names; without a name the first, or the beat of the moment that is named.
+fn step_of(text: &SceneText, stretches: &[Stretch], lab: Lab, route: &Route) -> Step {
+    let Route::Scene { beat, .. } = route else { return Step::Beat(0) };
     if let Some(wanted) = beat {
         let beat = text.beats.iter().position(|beat| beat.id == *wanted).map(Step::Beat);
         let part = || text.parts.iter().position(|part| part.id == *wanted).map(Step::Part);
@@ -362,11 +363,16 @@ fn step_of(text: &SceneText, begins: &[Moment], lab: Lab, route: &Route) -> Step
     match linked_place(route) {
         Some(place) => {
             let moment = Moment(place.moment(&lab.lesson()));
-            Step::Beat(begins.partition_point(|begins| *begins <= moment).saturating_sub(1))
+            Step::Beat(stretches.partition_point(|stretch| stretch.begins <= moment).saturating_sub(1))
         }
-        None if text.opener.is_some() && query.get("run").is_none() => Step::Opener,
+        None if names_opener(text, route) => Step::Opener,
         None => Step::Beat(0),
     }
+}
+
+fn names_opener(text: &SceneText, route: &Route) -> bool {
+    let Route::Scene { beat: None, query, .. } = route else { return false };
+    text.opener.is_some() && query.get("run").is_none() && linked_place(route).is_none()
 }
 
 /// The place that a link names: `#/tracer/pull?at=12.3400.2`.

@@ -7,7 +7,7 @@ use leptos::html::Div;
 use leptos::prelude::*;
 
 use crate::dom::{matches_media, observe_visibility};
-use crate::events::use_window_event;
+use crate::events::{closest, use_window_event};
 use crate::history::is_framed;
 
 /// A longer gap between two frames isn't made up for.
@@ -57,6 +57,22 @@ pub fn after_paint(work: impl FnOnce() + 'static) {
     // Long enough for the browser to present that frame, and to handle what was waiting for it.
     const PAUSE: Duration = Duration::from_millis(16);
     request_animation_frame(move || set_timeout(work, PAUSE));
+}
+
+/// For a press whose work takes longer than a frame. The button is painted as pressed first, and ignores further
+/// presses until the work is done.
+pub fn respond_first(click: &web_sys::MouseEvent, work: impl FnOnce() + 'static) {
+    const PRESSED: &str = "data-pressed";
+    let Some(button) = closest(click, "button").filter(|button| !button.has_attribute(PRESSED)) else { return };
+    _ = button.set_attribute(PRESSED, "");
+    let finish = move || {
+        _ = button.remove_attribute(PRESSED);
+        // The reader may have left the page meanwhile.
+        if button.is_connected() {
+            work();
+        }
+    };
+    request_animation_frame(move || set_timeout(finish, Duration::ZERO));
 }
 
 /// An effect that runs again only after the change that it reacts to has been painted.

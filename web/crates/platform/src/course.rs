@@ -80,6 +80,12 @@ impl SceneId {
         self > SceneId::CANVAS && !self.is_authored()
     }
 
+    /// The course's own stories and toys do without the engine's optional features.
+    #[must_use]
+    pub fn may_use_features(self) -> bool {
+        self > SceneId::CANVAS
+    }
+
     /// Whether it starts with an experiment, as the course's scenes and the optional lessons do.
     pub fn has_opener(self) -> bool {
         self != SceneId::TRACER && !self.is_authored()

@@ -10,9 +10,11 @@ use std::task::{Context, Poll, Waker};
 
 use gloo_timers::callback::Timeout;
 use leptos::prelude::*;
+use leptos::task::spawn_local;
 use send_wrapper::SendWrapper;
 
-use crate::build::IS_PRERENDER;
+use crate::animation::after_paint;
+use crate::build::{IS_HOSTED, IS_PRERENDER};
 use crate::fetch::late_address;
 use crate::signals::set_if_changed;
 use crate::words::notices as words;
@@ -27,13 +29,17 @@ use crate::words::notices as words;
 macro_rules! chunk {
     ($chunk:ident: $(#[$note:meta])*
      $vis:vis fn $name:ident($($argument:ident: $type:ty),* $(,)?) -> $output:ty $body:block) => {
-        #[$crate::late::wasm_split_helpers::wasm_split(
-            $chunk, fallible, wasm_split_path = $crate::late::wasm_split_helpers
-        )]
-        #[allow(unused_braces, reason = "a body may be one short line")]
         $(#[$note])*
-        $vis fn $name($($argument: $type),*) -> Result<$output, $crate::late::NotLoaded> {
-            Ok($body)
+        $vis async fn $name($($argument: $type),*) -> Result<$output, $crate::late::NotLoaded> {
+            #[$crate::late::wasm_split_helpers::wasm_split(
+                $chunk, fallible, preload(fetch_chunk), wasm_split_path = $crate::late::wasm_split_helpers
+            )]
+            #[allow(unused_braces, reason = "a body may be one short line")]
+            fn $name($($argument: $type),*) -> Result<$output, $crate::late::NotLoaded> {
+                Ok($body)
+            }
+            $crate::late::fetch_with_handlers(stringify!($chunk), Box::pin(fetch_chunk())).await?;
+            $name($($argument),*).await
         }
     };
 }
@@ -65,6 +71,40 @@ impl From<wasm_split_helpers::SplitLoaderError> for NotLoaded {
     fn from(_: wasm_split_helpers::SplitLoaderError) -> Self {
         NotLoaded
     }
+}
+
+/// These only play the lab's own scripts, and load the [features](install_features) themselves if they need them.
+/// Any other chunk may be given any script, so it waits for all of the engine's handlers.
+#[cfg(feature = "split")]
+const OWN_SCRIPT_CHUNKS: [&str; 7] = ["front", "lesson", "ideas", "outcomes", "close_up", "incidents", "features"];
+
+chunk! { features:
+/// The engine's handlers for share groups, tiered storage and the other optional features.
+pub fn install_features() -> () {
+    kafka_lab_sim::world::install_feature_handlers();
+}
+}
+
+#[cfg(feature = "split")]
+chunk! { external:
+fn install_external() -> () {
+    kafka_lab_sim::world::install_external_handlers();
+}
+}
+
+#[cfg(feature = "split")]
+type Fetching = Pin<Box<dyn Future<Output = Result<(), wasm_split_helpers::SplitLoaderError>>>>;
+
+/// What `chunk!` waits for. The downloads run side by side.
+#[cfg(feature = "split")]
+pub fn fetch_with_handlers(chunk: &str, own: Fetching) -> Pin<Box<dyn Future<Output = Result<(), NotLoaded>>>> {
+    let needs_features = !OWN_SCRIPT_CHUNKS.contains(&chunk);
+    let needs_external = needs_features && chunk != "external";
+    Box::pin(async move {
+        let features = async { if needs_features { install_features().await } else { Ok(()) } };
+        let external = async { if needs_external { install_external().await } else { Ok(()) } };
+        futures::try_join!(async { Ok(own.await?) }, features, external).map(|_| ())
+    })
 }
 
 type Loading = Pin<Box<dyn Future<Output = Result<AnyView, NotLoaded>>>>;
@@ -105,6 +145,20 @@ where
     F: Future<Output = Result<AnyView, NotLoaded>> + 'static,
 {
     if IS_PRERENDER { prerendered(part) } else { view! { <Late class part/> }.into_any() }
+}
+
+/// What a chunk's function returns, or `None` for as long as its code is missing. A page that can do without it for a
+/// moment asks for it once it has been painted.
+pub fn use_late_value<T: Send + Sync + 'static>(
+    loading: impl Future<Output = Result<T, NotLoaded>> + 'static,
+) -> RwSignal<Option<T>> {
+    let value = RwSignal::new(None);
+    if IS_HOSTED {
+        after_paint(move || spawn_local(async move { _ = value.try_set(loading.await.ok()) }));
+    } else if let Poll::Ready(loaded) = pin!(loading).poll(&mut Context::from_waker(Waker::noop())) {
+        value.set(loaded.ok());
+    }
+    value
 }
 
 fn when_loaded(part: Box<dyn Fn() -> Loading + Send>) -> AnyView {

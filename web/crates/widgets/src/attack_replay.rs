@@ -22,7 +22,7 @@ const RECEIVED_MAX: usize = 4;
 
 /// `back` labels the button that closes it.
 #[component]
-pub(crate) fn AttackReplay(
+pub fn AttackReplay(
     title: String,
     /// The part before `mark show` only sets the cluster up.
     script: String,

@@ -3,8 +3,7 @@
 #![allow(clippy::redundant_closure, reason = "views share code only for closures that are written out in them")]
 
 pub mod acting;
-pub(crate) mod attack_replay;
-pub mod audit;
+pub mod attack_replay;
 pub mod by_hand;
 pub mod call_inputs;
 pub mod checker;

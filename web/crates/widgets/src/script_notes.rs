@@ -7,7 +7,7 @@ use web_platform::route::Query;
 
 const PREFIX: &str = "# note: ";
 
-pub(crate) fn prepend(notes: &[String], script: &str) -> String {
+pub fn prepend(notes: &[String], script: &str) -> String {
     notes.iter().flat_map(|note| [PREFIX, note, "\n"]).chain([script]).collect()
 }
 

@@ -12,6 +12,7 @@ use super::panels::{Editor, Panels, Tab};
 use super::shortcuts::shortcut;
 use super::stage::Stage;
 use super::{Notice, words};
+use web_audit::take_chosen_topic;
 use web_platform::content::{CanvasText, Content, fetch_error};
 use web_platform::course::SceneId;
 use web_platform::events::use_window_event;
@@ -22,7 +23,6 @@ use web_platform::query::FILES;
 use web_platform::route::{Query, Route};
 use web_platform::words::notices;
 use web_platform::work::in_memory;
-use web_widgets::audit::take_chosen_topic;
 
 #[component]
 pub(super) fn Page(route: Signal<Route>, host: Option<Callback<Notice>>) -> impl IntoView {

@@ -8,7 +8,7 @@ use super::demo::Demo;
 use super::words;
 use web_drawing::paint::subject::endpoint;
 use web_drawing::pictures::cluster::{ClusterView, Selection};
-use web_platform::animation::{use_animation_frames, use_is_on_screen, wants_motion};
+use web_platform::animation::{respond_first, use_animation_frames, use_is_on_screen, wants_motion};
 use web_platform::build::IS_BROWSER;
 use web_platform::course::SceneId;
 use web_platform::links::href;
@@ -57,7 +57,7 @@ pub(super) fn RunningCluster() -> impl IntoView {
         Some((name, false)) => words::crash(&name),
         None => words::CRASH_ANY.to_owned(),
     };
-    let toggle = move |_| {
+    let toggle = move || {
         demo.write().toggle(chosen.get_untracked());
         selected.set(None);
         chosen.set(None);
@@ -73,7 +73,7 @@ pub(super) fn RunningCluster() -> impl IntoView {
         <div class="hero-controls">
             <button class="button hero-action" class:is-restart=move || target.get().is_some_and(|it| it.1)
                 type="button"
-                on:click=toggle>{move || label()}</button>
+                on:click=move |click| respond_first(&click, toggle)>{move || label()}</button>
             <button class="button hero-pause" type="button" on:click=move |_| playing.update(|it| *it = !*it)>
                 {move || if playing.get() { PAUSE } else { PLAY }}
             </button>

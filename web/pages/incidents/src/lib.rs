@@ -18,7 +18,7 @@ use leptos::prelude::*;
 
 use web_platform::content::{Content, with_file};
 use web_platform::focus::focus_soon;
-use web_platform::late::{chunk, late_or_prerendered};
+use web_platform::late::{chunk, install_features, late_or_prerendered};
 use web_platform::links::is_reachable;
 use web_platform::route::{Query, Route};
 use web_playback::synced::{Side, Snapshot, SyncedRuns};
@@ -27,7 +27,13 @@ use web_widgets::not_found::NotFound;
 /// One problem, or their list if there is no `slug`.
 #[component]
 pub fn IncidentsPage(slug: Option<String>, query: Query) -> impl IntoView {
-    late_or_prerendered("incidents-late", move || late_body(slug.clone(), query.clone()))
+    late_or_prerendered("incidents-late", move || {
+        let body = late_body(slug.clone(), query.clone());
+        async move {
+            install_features().await?;
+            body.await
+        }
+    })
 }
 
 chunk! { incidents:

@@ -16,7 +16,7 @@ use web_lesson::steps::{LessonTools, Position, Step, StepList, Steps};
 use web_platform::content::SceneText;
 use web_platform::course::SceneId;
 use web_platform::focus::focus;
-use web_platform::late::{Late, chunk, prerendered};
+use web_platform::late::{Late, chunk, install_features, prerendered};
 use web_platform::route::Route;
 use web_platform::words::scene as words;
 use web_playback::run::lab::Lab;
@@ -32,7 +32,12 @@ const RECAP: &str = "card";
 /// A scene, once its content is there.
 #[component]
 pub fn ScenePage(scene: SceneId, route: Signal<Route>) -> impl IntoView {
-    prerendered(move || scene_page(scene, route))
+    prerendered(move || async move {
+        if scene.may_use_features() {
+            install_features().await?;
+        }
+        scene_page(scene, route).await
+    })
 }
 
 chunk! { lesson:
@@ -43,12 +48,12 @@ fn scene_page(scene: SceneId, route: Signal<Route>) -> AnyView {
 
 #[component]
 fn Lesson(scene: SceneId, text: Arc<SceneText>, route: Signal<Route>) -> impl IntoView {
-    let lab = Lab::new(&text.script);
     let (title, lead) = (text.title.clone(), text.lead.clone());
     let (opener, opener_text) = (Opener::new(false), StoredValue::new(text.opener.clone()));
     let introduction = Introduction::new(opener);
     let terms = text.terms();
-    let steps = Steps::new(lab, scene, text, route);
+    let steps = Steps::with_own_lab(scene, text, route);
+    let lab = steps.lab();
     steps.read_along();
     steps.offer_replay();
     steps.open(steps.current.get_untracked(), false);

@@ -2,9 +2,9 @@
 
 use leptos::prelude::*;
 
+use web_audit::{AuditForm, words};
 use web_platform::build::IS_PRERENDER;
 use web_platform::late::{chunk, late_or_prerendered};
-use web_widgets::audit::{AuditForm, words};
 use web_widgets::page::PageFrame;
 
 #[component]

@@ -271,7 +271,7 @@ pub struct Group {
 }
 
 /// What a frame needs to know about the past of its records. Nobody knows what a real client does with them.
-pub trait RecordFacts: std::fmt::Debug {
+pub trait RecordFacts {
     fn lost_in(&self, partition: PartitionId) -> usize;
     fn written_at(&self, partition: PartitionId, offset: Offset) -> Option<Tick>;
     /// In each partition, the first record that a consumer has polled but is still working on.
@@ -283,6 +283,13 @@ pub trait RecordFacts: std::fmt::Debug {
     }
     fn lost_in_crashes(&self, _: ProducerIndex) -> usize {
         0
+    }
+}
+
+// As a supertrait, `Debug` would put the code that prints a whole account into every page.
+impl std::fmt::Debug for dyn RecordFacts + '_ {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("RecordFacts")
     }
 }
 

@@ -17,9 +17,20 @@ const CAPTION_CHARS: usize = 120;
 /// A typed key is told of until so many other orders have followed it.
 const TYPED_ORDERS: usize = 8;
 
+/// [`Game::tell_outcome`], whose code a page may load late.
+pub type TellOutcome = fn(&Game) -> String;
+
 impl Game {
-    pub(super) fn caption(&self) -> String {
-        self.written_caption().unwrap_or_else(|| self.outcome_caption.get_or_init(|| self.tell_outcome()).clone())
+    /// Without `tell`, the newest fault stands in for the experiments' caption.
+    pub(super) fn caption(&self, tell: Option<TellOutcome>) -> String {
+        if let Some(written) = self.written_caption() {
+            return written;
+        }
+        match (tell, self.worlds[0].faults.present.last()) {
+            (Some(tell), _) => self.outcome_caption.get_or_init(|| tell(self)).clone(),
+            (None, Some(fault)) => sentence_case(self.fault_clause(fault)) + ".",
+            (None, None) => String::new(),
+        }
     }
 
     /// `None` while the experiments' caption speaks.
@@ -51,7 +62,8 @@ impl Game {
     }
 
     /// Of the first world, which it names if another would be told differently.
-    fn tell_outcome(&self) -> String {
+    #[must_use]
+    pub fn tell_outcome(&self) -> String {
         let captions: Vec<_> = self.worlds.iter().map(|world| self.outcome_in(world)).collect();
         if captions.iter().all(|caption| *caption == captions[0]) {
             return captions[0].clone();

@@ -1,6 +1,7 @@
 //! What there is to draw of a toy.
 
 use super::Toy;
+use super::caption::TellOutcome;
 use super::chart::Chart;
 use super::game::Game;
 use super::simulation::Simulation;
@@ -52,11 +53,16 @@ impl ToyFrame {
 impl Game {
     #[must_use]
     pub fn frame(&self) -> ToyFrame {
+        self.frame_with(Some(Game::tell_outcome))
+    }
+
+    #[must_use]
+    pub fn frame_with(&self, tell: Option<TellOutcome>) -> ToyFrame {
         let worlds = self.worlds.iter().enumerate().map(|(index, world)| self.world_frame(index, world)).collect();
         ToyFrame {
             now: self.worlds[0].now(),
             worlds,
-            caption: self.caption(),
+            caption: self.caption(tell),
             is_holding: self.holding().is_some(),
             hidden_controls: self.hidden_controls(),
         }

@@ -97,6 +97,11 @@ impl Game {
         &self.toy
     }
 
+    #[must_use]
+    pub fn uses_features(&self) -> bool {
+        self.worlds.iter().any(|world| world.world().features().is_some())
+    }
+
     pub fn start_over(&mut self) {
         *self = Game::new(Arc::clone(&self.toy));
     }

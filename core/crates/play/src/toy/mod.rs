@@ -20,6 +20,7 @@ mod trouble;
 mod when;
 mod window;
 
+pub use caption::TellOutcome;
 pub use chart::{Bar, Chart, Lane, MoveMark, Span};
 pub use faults::{Fault, Place};
 pub use frame::{ToyFrame, WorldFrame};

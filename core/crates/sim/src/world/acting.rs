@@ -1,6 +1,6 @@
 //! Commands carried out.
 
-use super::{Acting, Asking, Consumer, Message, Process, Producer, Recording, World};
+use super::{Acting, Asking, Consumer, Message, Process, Producer, Recording, World, handlers};
 use crate::client::CloseReason;
 use crate::command::{Command, ConsumerSettings, DeferredCommand, Link, Scope};
 use crate::event::{BrokerEvent, ClusterEvent, EventKind, NetworkEvent, Refusal};
@@ -15,7 +15,7 @@ impl World {
     /// It emits at least one event, which is how links find its moments.
     pub fn execute(&mut self, command: &Command, recording: &mut Recording) {
         match command {
-            Command::External(input) => self.handle_external_input(input, recording),
+            Command::External(input) => (handlers::external().input)(self, input, recording),
             Command::Deferred(deferred) if let Ok(commands) = self.resolve_deferred(deferred) => {
                 for command in &commands {
                     self.execute(command, recording);
@@ -86,7 +86,7 @@ impl Acting<'_> {
             _ if self.world.brokers.is_empty() && !sets_up => Err(Refusal::NoCluster),
             Err(refusal) => Err(*refusal),
             Ok(_) if self.world.features().is_some() || command.configures_features() => {
-                self.carry_out_with_features(command)
+                (handlers::features().carry_out)(self, command)
             }
             Ok(_) => self.carry_out(command),
         };
@@ -202,12 +202,9 @@ impl Acting<'_> {
             Command::Deploy { consumer, program } => self.deploy(*consumer, *program)?,
             Command::Close { consumer } => self.close(*consumer)?,
             Command::Restart { consumer } => self.restart(*consumer)?,
-            Command::ShareConsumer { id, group, topic, settings } => {
-                self.add_share_consumer(*id, *group, *topic, settings)?;
-                self.set_client_options((*id).into(), &settings.client(), !settings.is_empty());
+            Command::ShareConsumer { .. } | Command::ShareGroup { .. } | Command::Acknowledge(_) => {
+                (handlers::features().share_command)(self, command)?;
             }
-            Command::ShareGroup { group, settings } => self.configure_share_group(*group, settings)?,
-            Command::Acknowledge(acknowledge) => self.acknowledge_by_hand(*acknowledge)?,
             Command::Process { consumer, settings } => self.set_handler(*consumer, settings)?,
             Command::UseDatabase { producer, database, role } => self.use_database(*producer, *database, *role)?,
             Command::Supervise { consumer, delay_ms } => self.supervise(*consumer, *delay_ms)?,

@@ -21,6 +21,7 @@ mod external;
 mod fault_rules;
 mod faults;
 pub(crate) mod features;
+mod handlers;
 pub mod harness;
 mod idle;
 mod invariants;
@@ -39,6 +40,7 @@ mod topic_ids;
 mod topic_inference;
 mod touches;
 
+pub use self::handlers::{install_external_handlers, install_feature_handlers};
 pub use crate::command::TopicSettings;
 pub use crate::consumer_timeline::Turn;
 pub use crate::rules::broker_session::{HEARTBEAT_INTERVAL_MS, SESSION_TIMEOUT_MS};

@@ -2,6 +2,7 @@
 
 use kafka_lab_play::actions::Target;
 use leptos::prelude::*;
+use web_platform::animation::respond_first;
 use web_platform::dom::set_style_px;
 use web_platform::words::handling as words;
 
@@ -66,7 +67,8 @@ pub fn Handles(handles: Memo<Vec<Handle>>, is_busy: Memo<bool>, on_press: Callba
         // A double click on the story's own action shouldn't start an experiment too.
         let press = move |event: web_sys::MouseEvent| {
             if event.detail() < 2 || !is_busy.get_untracked() {
-                on_press.run(handle.get_untracked());
+                let pressed = handle.get_untracked();
+                respond_first(&event, move || on_press.run(pressed));
             }
         };
         view! {

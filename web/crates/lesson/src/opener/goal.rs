@@ -5,6 +5,7 @@ use leptos::prelude::*;
 
 use super::Opener;
 use web_drawing::sentence::with_identifiers;
+use web_platform::animation::respond_first;
 use web_platform::content::OpenerText;
 use web_platform::focus::focus;
 use web_platform::words::{opener as words, practice, wires};
@@ -26,6 +27,7 @@ pub fn goal_card(opener: Opener, text: &OpenerText) -> AnyView {
             </li>
         }
     };
+    let demonstrate = move |click| respond_first(&click, move || opener.demonstrations.update(|count| *count += 1));
     let try_again = move |_| {
         focus(".toy-demo");
         opener.restarts.update(|count| *count += 1);
@@ -44,7 +46,7 @@ pub fn goal_card(opener: Opener, text: &OpenerText) -> AnyView {
                     on:click=try_again>{words::TRY_AGAIN}</button>
             </p>
             <button class="button-plain toy-demo" type="button"
-                on:click=move |_| opener.demonstrations.update(|count| *count += 1)>{words::DEMONSTRATE}</button>
+                on:click=demonstrate>{words::DEMONSTRATE}</button>
         </section>
     }
     .into_any()

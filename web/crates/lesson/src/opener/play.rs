@@ -1,12 +1,14 @@
 //! Runs a toy's game on the page, and keeps what is shown up to date.
 
+use std::hint::black_box;
 use std::sync::Arc;
 
-use kafka_lab_play::toy::{ControlState, Detail, Game, Toy, ToyFrame};
+use kafka_lab_play::toy::{ControlState, Detail, Game, TellOutcome, Toy, ToyFrame};
 use leptos::prelude::*;
 
 use super::{Effort, Opener};
 use web_platform::animation::use_animation_frames;
+use web_platform::late::{chunk, use_late_value};
 use web_platform::signals::{on_change, set_if_changed};
 
 /// Traffic moves with the clock, and its news is drawn at once. The rest needs no more than this, except for
@@ -25,16 +27,28 @@ pub(super) struct Play {
     /// The simulated time.
     pub(super) clock_ms: RwSignal<f64>,
     pub(super) controls: RwSignal<Vec<ControlState>>,
+    /// `None` until its code has arrived.
+    tell_outcome: RwSignal<Option<TellOutcome>>,
+}
+
+chunk! { outcomes:
+fn outcome_teller() -> TellOutcome {
+    // Otherwise the compiler calls it directly, which moves it into the toy's chunk.
+    black_box(Game::tell_outcome as TellOutcome)
+}
 }
 
 impl Play {
     pub(super) fn start(opener: Opener, toy: &Arc<Toy>, is_on_screen: RwSignal<bool>) -> Play {
         let game = Game::new(Arc::clone(toy));
-        let (frame, controls) = (RwSignal::new(Arc::new(frame_of(&game, opener))), RwSignal::new(game.controls()));
+        let tell_outcome = use_late_value(outcome_teller());
+        let frame = RwSignal::new(Arc::new(frame_of(&game, opener, tell_outcome.get_untracked())));
+        let controls = RwSignal::new(game.controls());
         opener.goal.set(Some(game.goal()));
         opener.effort.set_value(Effort::default());
-        let play =
-            Play { opener, clock_ms: RwSignal::new(game.clock_ms()), game: StoredValue::new(game), frame, controls };
+        let clock_ms = RwSignal::new(game.clock_ms());
+        let play = Play { opener, clock_ms, game: StoredValue::new(game), frame, controls, tell_outcome };
+        on_change(move || tell_outcome.read().is_some(), move |_| play.redraw());
         // A paused picture shows one instant.
         on_change(move || opener.is_playing.get(), move |_| play.redraw());
         on_change(move || opener.demonstrations.get(), move |_| play.demonstrate());
@@ -78,7 +92,8 @@ impl Play {
     }
 
     fn redraw(self) {
-        let (frame, controls, goal) = self.read(|game| (frame_of(game, self.opener), game.controls(), game.goal()));
+        let frame = self.read(|game| frame_of(game, self.opener, self.tell_outcome.get_untracked()));
+        let (controls, goal) = self.read(|game| (game.controls(), game.goal()));
         self.frame.set(Arc::new(frame));
         set_if_changed(self.clock_ms, self.read(Game::clock_ms));
         set_if_changed(self.controls, controls);
@@ -86,8 +101,8 @@ impl Play {
     }
 }
 
-fn frame_of(game: &Game, opener: Opener) -> ToyFrame {
-    let mut frame = game.frame();
+fn frame_of(game: &Game, opener: Opener, tell_outcome: Option<TellOutcome>) -> ToyFrame {
+    let mut frame = game.frame_with(tell_outcome);
     if opener.is_figure {
         frame.hidden_controls.clear();
     }

@@ -14,7 +14,7 @@ use web_drawing::paint::shape::Bounds;
 use web_drawing::pictures::close_up::toy_stage;
 use web_drawing::pictures::toy::{DrawCloseUp, Slot, has_two_lines, toy_view};
 use web_drawing::sentence::with_identifiers;
-use web_platform::animation::use_is_on_screen;
+use web_platform::animation::{respond_first, use_is_on_screen};
 use web_platform::late::{chunk, prerendered};
 use web_platform::signals::on_change;
 use web_platform::words::opener as words;
@@ -42,6 +42,7 @@ pub(super) fn stage(opener: Opener, toy: &Arc<Toy>) -> AnyView {
     let (news, gist) = (RwSignal::new(String::new()), Memo::new(move |_| gist(&caption.read())));
     on_change(move || gist.get(), move |_| news.set(caption.get_untracked()));
     let description = Memo::new(move |_| play.frame.with(|frame| play.read(|game| frame.describe(game.toy()))));
+    let start_over = move |click| respond_first(&click, move || play.start_over());
     view! {
         <section class="stage-column toy" aria-label=words::LABEL>
             <figure class="stage" class:is-holding=move || play.frame.read().is_holding>
@@ -62,7 +63,7 @@ pub(super) fn stage(opener: Opener, toy: &Arc<Toy>) -> AnyView {
                     on:click=move |_| opener.is_playing.update(|is| *is = !*is)>
                     {move || if opener.is_playing.get() { words::PAUSE } else { words::PLAY }}
                 </button>
-                <button class="button" type="button" on:click=move |_| play.start_over()>{words::RESET}</button>
+                <button class="button" type="button" on:click=start_over>{words::RESET}</button>
             </div>
         </section>
     }

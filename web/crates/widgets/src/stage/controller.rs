@@ -33,6 +33,8 @@ pub(super) struct StageController {
     is_still: bool,
     /// An event has been played, and its picture is left to the next frame.
     pub(super) is_behind: bool,
+    /// A step has begun to play, and its first picture is left to a later frame.
+    is_preparing: bool,
     fitting: Fitting,
     /// What changed last.
     changed: Option<Heights>,
@@ -57,6 +59,7 @@ impl StageController {
             playing: Playing::default(),
             is_still: true,
             is_behind: false,
+            is_preparing: false,
             fitting: Fitting::default(),
             changed: None,
             selected: None,
@@ -74,6 +77,10 @@ impl StageController {
         });
         let (view, frame) = (self.wanted_view(), self.playback.frame.get_untracked());
         let is_still = !self.playback.with_player(Player::is_moving);
+        self.is_preparing = !is_still && self.prepare(&frame, &view);
+        if self.is_preparing {
+            return idle;
+        }
         let has_toggled = std::mem::replace(&mut self.is_still, is_still) != is_still;
         let plays_on = moment > std::mem::replace(&mut self.moment, moment) && shown < 1.0;
         let is_new = !Arc::ptr_eq(&frame, &self.frame) || view != self.view || self.redraw.is_some();
@@ -95,6 +102,12 @@ impl StageController {
             self.reveal(surface);
         }
         idle
+    }
+
+    /// Returns whether this animation frame is used up: by a new step's text, or by a part of planning its layout.
+    fn prepare(&mut self, frame: &Frame, view: &View) -> bool {
+        let has_new_text = !self.is_preparing && !self.is_behind && frame.picture.step != self.frame.picture.step;
+        has_new_text || untrack(|| self.fitting.plan_further(self.playback, view))
     }
 
     fn wanted_view(&self) -> View {

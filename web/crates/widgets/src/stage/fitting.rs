@@ -20,7 +20,7 @@ pub(super) struct Fitting {
     stops: Vec<Stop>,
     planned: Vec<Fit>,
     /// Chosen once for the whole storyboard.
-    flanks: Flanks,
+    flanks: Option<Flanks>,
     exercise_flanks: Option<Flanks>,
     /// What the current picture's stop names.
     mentions: Mentions,
@@ -30,18 +30,17 @@ impl Fitting {
     pub(super) fn resize(&mut self) {
         self.fit = None;
         self.planned.clear();
-        self.flanks = Flanks::default();
+        self.flanks = None;
         self.exercise_flanks = None;
     }
 
     /// The view to lay out the second frame with.
     pub(super) fn next(&mut self, playback: Playback, frames: [&Frame; 2], view: &View) -> View {
-        // In a small box, stops share nothing.
-        let is_of_step = view.height_px.is_some() && !view.is_small() && playback.is_on_storyboard();
-        if is_of_step && self.planned.is_empty() {
-            self.plan(playback, view);
-        }
-        let flanks = if is_of_step { self.flanks } else { self.flanks_of_exercise(playback, frames[1], view) };
+        while self.plan_further(playback, view) {}
+        let flanks = match self.flanks {
+            Some(flanks) if is_of_step(playback, view) => flanks,
+            _ => self.flanks_of_exercise(playback, frames[1], view),
+        };
         let view = View { flanks, ..view.clone() };
         let fit = self.next_fit(playback, frames, &view);
         View { fit, mentions: self.mentions.clone(), ..view }
@@ -83,12 +82,22 @@ impl Fitting {
         Some(Layout::of(&stop, &View { fit, mentions: self.mentions.clone(), ..view.clone() }).fit)
     }
 
-    fn plan(&mut self, playback: Playback, view: &View) {
-        if self.stops.is_empty() {
-            self.stops = playback.storyboard_stops();
+    /// Does the next third of planning the storyboard's layout. Returns false if there is nothing to do.
+    pub(super) fn plan_further(&mut self, playback: Playback, view: &View) -> bool {
+        if !self.planned.is_empty() || !is_of_step(playback, view) {
+            return false;
         }
         let view = View { scroll_px: None, ..view.clone() };
-        self.flanks = Flanks::of_stops(&self.stops, &view);
-        self.planned = Fit::of_stops(&self.stops, &View { flanks: self.flanks, ..view });
+        match self.flanks {
+            _ if self.stops.is_empty() => self.stops = playback.storyboard_stops(),
+            None => self.flanks = Some(Flanks::of_stops(&self.stops, &view)),
+            Some(flanks) => self.planned = Fit::of_stops(&self.stops, &View { flanks, ..view }),
+        }
+        true
     }
+}
+
+/// In a small box, stops share nothing.
+fn is_of_step(playback: Playback, view: &View) -> bool {
+    view.height_px.is_some() && !view.is_small() && playback.is_on_storyboard()
 }

@@ -4,6 +4,7 @@ use kafka_lab_play::link::{self, Place, RUN};
 use leptos::prelude::*;
 
 use crate::share::{self, ShareButton, ShareTarget};
+use web_platform::animation::effect_after_paint;
 use web_platform::parts::{with_linked_rules, with_rules};
 use web_platform::route::Route;
 use web_platform::words::sharing as words;
@@ -26,7 +27,7 @@ pub(crate) fn Sharing(lab: Lab, base: Route, route: Signal<Route>) -> impl IntoV
             Err(reason) => notes.set(vec![LinkNote::BadCode(reason)]),
         });
     });
-    Effect::new(move |_| {
+    effect_after_paint(move || {
         // Pairing an experiment with its lesson would take as long as playing it.
         let own = lab.is_forked().then(|| match lab.experiment_caption() {
             Some(_) => untrack(|| link::write(&lab.run(), lab.playback.moment.get().0)),

@@ -15,9 +15,9 @@ use leptos::prelude::*;
 use super::address::{OWN, Opened};
 use super::board::Board;
 use super::words;
+use web_audit::AuditForm;
 use web_platform::dom::find;
 use web_platform::focus::focus;
-use web_widgets::audit::AuditForm;
 use web_widgets::controls::TabList;
 
 pub(super) use editor::Editor;

@@ -29,6 +29,7 @@ use crate::command::Command;
 use crate::event::{Event, EventKind};
 use crate::ids::{ControllerId, Offset, PartitionId};
 use crate::state::{MetadataRecord, Written};
+use crate::world::handlers;
 use std::sync::Arc;
 
 impl World {
@@ -81,8 +82,8 @@ impl World {
             EventKind::Transaction(event) => self.apply_transaction_event(partition, event),
             EventKind::Producer(producer, event) => self.apply_producer_event(partition, *producer, event),
             EventKind::Consumer(consumer, event) => self.apply_consumer_event(partition, *consumer, event),
-            EventKind::Share(group, event) => self.apply_share(partition, group, event),
-            EventKind::Tier(event) => self.apply_tier(partition, event),
+            EventKind::Share(group, event) => (handlers::features().apply_share)(self, partition, group, event),
+            EventKind::Tier(event) => (handlers::features().apply_tier)(self, partition, event),
             EventKind::Zone(event) => self.apply_zone(partition, *event),
             EventKind::Cache(broker, event) => self.apply_cache(partition, *broker, event),
             EventKind::Fault(event) => self.apply_fault(event),

@@ -4,6 +4,7 @@ use super::read::PartitionData;
 use crate::ids::BrokerId;
 use crate::state::{Body, Message};
 use crate::world::Acting;
+use crate::world::handlers;
 
 impl Acting<'_> {
     pub(in crate::world) fn handle_request(&mut self, broker: BrokerId, message: &Message) {
@@ -20,7 +21,7 @@ impl Acting<'_> {
             Body::OffsetForLeaderEpoch { .. } => self.handle_offset_for_leader_epoch(broker, message),
             Body::OffsetCommit { who, .. } => self.handle_offset_commit(broker, request, who.as_deref(), fields),
             Body::TxnOffsetCommit { said, .. } => self.handle_txn_offset_commit(broker, request, said, fields),
-            Body::ShareAcknowledge { .. } => self.answer_acknowledgement(broker, message),
+            Body::ShareAcknowledge { .. } => (handlers::features().answer_acknowledgement)(self, broker, message),
             Body::Group { group, said } => self.group_asked(broker, request, *group, said),
             Body::Transaction { id, said } => self.transaction_asked(broker, request, *id, said),
             Body::WriteTxnMarkers { marker, coordinator_epoch, .. } => {

@@ -84,7 +84,7 @@ impl Acting<'_> {
 
     /// Deletes the segments that are too old or too many.
     pub(in crate::world) fn check_retention(&mut self, id: BrokerId) {
-        if self.check_local_retention(id) {
+        if self.world.feature_handlers().is_some_and(|handlers| (handlers.check_local_retention)(self, id)) {
             return;
         }
         let Some(broker) = self.view().broker(id) else { return };

@@ -203,7 +203,9 @@ impl Acting<'_> {
     }
 
     fn finish_close(&mut self, id: ConsumerIndex) {
-        self.close_share_consumer(id);
+        if let Some(handlers) = self.world.feature_handlers() {
+            (handlers.close_share_consumer)(self, id);
+        }
         self.step_member(id, Member::close);
         self.emit_then(EventKind::Consumer(id, ConsumerEvent::Closed));
         self.end_handler_producer(id, true);

@@ -130,7 +130,9 @@ impl Acting<'_> {
     /// `commitSync()`.
     pub(in crate::world) fn commit_now(&mut self, id: ConsumerIndex) -> Result<(), Refusal> {
         self.world.running(id.into())?;
-        self.commit_acknowledgements(id);
+        if let Some(handlers) = self.world.feature_handlers() {
+            (handlers.commit_acknowledgements)(self, id);
+        }
         let consumer = self.world.consumer(id)?;
         let Some(first) = consumer.consumed_partitions().next() else { return Ok(()) };
         match consumer.local_commit_error() {

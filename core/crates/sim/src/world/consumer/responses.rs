@@ -1,7 +1,7 @@
 //! Passes a consumer's responses and failed requests to the part of it that sent them.
 
 use crate::ids::{ConsumerIndex, Endpoint, MessageId, MessageKind, PartitionId};
-use crate::world::{Acting, Body, ErrorCode, Message, REQUEST_TIMEOUT_MS, World};
+use crate::world::{Acting, Body, ErrorCode, Message, REQUEST_TIMEOUT_MS, World, handlers};
 
 /// `JOIN_GROUP_TIMEOUT_LAPSE`.
 const JOIN_GRACE_MS: i64 = 5_000;
@@ -37,7 +37,7 @@ impl Acting<'_> {
         match (message.id.kind, &message.body) {
             (MessageKind::FetchResponse, _) => self.on_fetch_response(id, broker, message),
             (MessageKind::OffsetCommitResponse, _) => self.on_commit_response(id, message),
-            (kind, body) if kind.is_of_share_session() => self.on_share_response(id, body),
+            (kind, body) if kind.is_of_share_session() => (handlers::features().on_share_response)(self, id, body),
             (_, Body::GroupResponse { answer, .. }) => self.on_group_response(id, answer),
             _ => {
                 for (partition, body) in message.parts() {
@@ -60,7 +60,7 @@ impl Acting<'_> {
         if request.kind.is_of_group() {
             self.on_group_request_failed(id);
         } else if request.kind.is_of_share_session() {
-            self.on_share_request_failed(id, request, error);
+            (handlers::features().on_share_request_failed)(self, id, request, error);
         } else if request.kind == MessageKind::OffsetCommit {
             self.on_commit_error(id, error);
         } else {

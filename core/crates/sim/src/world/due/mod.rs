@@ -19,6 +19,7 @@ use crate::ids::{
     TransactionalId,
 };
 use crate::rules::broker_session::expiry_seen_at;
+use crate::world::handlers;
 
 /// Something that will happen at a tick unless the world changes before.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -204,7 +205,9 @@ impl World {
         }
         // Within a tick, the features come last.
         let horizon = soonest.next.map_or(Tick(i64::MAX), |(at, ..)| at.plus_ms(-1));
-        soonest.offer_if(self.next_task_at(horizon), Due::Feature);
+        if let Some(handlers) = self.feature_handlers() {
+            soonest.offer_if((handlers.next_task_at)(self, horizon), Due::Feature);
+        }
         soonest.next
     }
 
@@ -421,9 +424,9 @@ impl Acting<'_> {
             Due::Elect(controller) => self.elect_unasked(controller),
             Due::QuorumTime(controller) => self.quorum_time_over(controller),
             Due::QuorumFetch(controller) => self.fetch_of_voter(controller),
-            Due::Connection(_, id) => self.poll_connection(id),
+            Due::Connection(_, id) => (handlers::external().poll_connection)(self, id),
             Due::Restart(consumer) => _ = self.start(consumer.into()),
-            Due::Feature => self.run_next_task(),
+            Due::Feature => (handlers::features().run_next_task)(self),
             Due::TimeOut(request) => self.time_out(request),
         }
     }

@@ -48,7 +48,9 @@ impl Agenda {
 impl World {
     /// It may overlook what is due after `horizon`.
     pub(in crate::world) fn next_task_at(&self, horizon: Tick) -> Option<Tick> {
-        self.features().filter(|_| horizon >= self.tick)?;
+        if horizon < self.tick {
+            return None;
+        }
         self.next_task(horizon).map(|(at, _)| at)
     }
 

@@ -103,6 +103,19 @@ impl Acting<'_> {
         Ok(())
     }
 
+    pub(in crate::world) fn carry_out_share_command(&mut self, command: &Command) -> Result<(), Refusal> {
+        match command {
+            Command::ShareConsumer { id, group, topic, settings } => {
+                self.add_share_consumer(*id, *group, *topic, settings)?;
+                self.set_client_options((*id).into(), &settings.client(), !settings.is_empty());
+                Ok(())
+            }
+            Command::ShareGroup { group, settings } => self.configure_share_group(*group, settings),
+            Command::Acknowledge(acknowledge) => self.acknowledge_by_hand(*acknowledge),
+            _ => unreachable!("only the share groups' commands come here"),
+        }
+    }
+
     pub(in crate::world) fn set_client_options(
         &mut self,
         client: Endpoint,

@@ -1,7 +1,7 @@
 //! The handlers of the optional features.
 //!
-//! A feature has no state until it is used. The engine reaches these handlers by plain calls, which return at once
-//! while `World::features` is `None`.
+//! A feature has no state until it is used. The engine reaches the larger handlers through a table (`handlers`), and
+//! the others by plain calls, which return at once while `World::features` is `None`.
 
 mod active;
 mod agenda;

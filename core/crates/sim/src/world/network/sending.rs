@@ -6,7 +6,7 @@ use crate::groups::GroupRequest;
 use crate::ids::{Endpoint, MessageId, MessageKind, Tick};
 use crate::random::{Purpose, draw};
 use crate::rules::quorum_voting::QuorumMessage;
-use crate::world::{Acting, Body, Message, Part};
+use crate::world::{Acting, Body, Message, Part, handlers};
 use std::sync::Arc;
 
 impl Acting<'_> {
@@ -14,7 +14,7 @@ impl Acting<'_> {
     /// these is lost, this one is.
     pub(in crate::world) fn send(&mut self, from: Endpoint, to: Endpoint, body: Body, routine: bool) {
         if self.world.is_external_client(to) {
-            return self.respond_externally(body);
+            return (handlers::external().respond)(self, body);
         }
         let (body, routine) = self.with_injected_error(&body).map_or((body, routine), |failed| (failed, false));
         let kind = kind_of(&body);

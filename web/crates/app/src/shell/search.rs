@@ -1,6 +1,6 @@
 //! The header's search, behind its button and `/`. Its code and its indexes load on first use.
 
-#[path = "../../content/search.rs"]
+#[path = "../../../../content/search.rs"]
 mod words;
 
 use std::sync::Arc;

@@ -2,7 +2,7 @@
 
 use web_platform::content::{Content, SceneText};
 use web_platform::course::SceneId;
-use web_platform::late::chunk;
+use web_platform::late::{chunk, install_features};
 use web_platform::route::{EmbedTarget, Route};
 
 chunk! { lesson:
@@ -18,7 +18,7 @@ fn load_steps() -> () {}
 }
 
 /// Errors are ignored here: the page tries again, and reports them.
-pub async fn preload(route: &Route) {
+pub(crate) async fn preload(route: &Route) {
     if matches!(route, Route::Checker { .. }) {
         let _ = load_steps().await;
     }
@@ -26,22 +26,18 @@ pub async fn preload(route: &Route) {
     if *scene == SceneId::CANVAS {
         return;
     }
-    if scene.is_optional() {
-        leptos::task::spawn_local(async { _ = load_opener().await });
-        let _ = load_close_up().await;
-    }
-    let _ = load_opener().await;
-    if beat.is_some() || !scene.has_opener() {
-        let _ = load_steps().await;
-    }
+    let features = async { _ = scene.may_use_features() && install_features().await.is_ok() };
+    let close_up = async { _ = scene.is_optional() && load_close_up().await.is_ok() };
+    let steps = async { _ = (beat.is_some() || !scene.has_opener()) && load_steps().await.is_ok() };
+    let _ = futures::join!(load_opener(), features, close_up, steps);
 }
 
 /// Fetches what a page shows first. The prerendered page stays until then.
-pub async fn preload_content(content: Content, route: &Route) {
+pub(crate) async fn preload_content(content: Content, route: &Route) {
     match route {
         Route::Front => _ = page_front::load().await,
         Route::Incidents { .. } => {
-            _ = page_incidents::request(content).await;
+            _ = futures::join!(page_incidents::request(content), install_features());
             content.arrival(kafka_lab_content::incidents::FILE).await;
         }
         Route::Scene { scene, .. } | Route::Embed { target: EmbedTarget::Scene(scene), .. }

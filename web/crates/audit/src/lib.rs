@@ -1,10 +1,12 @@
 //! The audit: pasted text, and chosen or dropped files. A worker reads and judges them.
+#![allow(unreachable_pub, missing_debug_implementations, reason = "#[component] generates public structs")]
+#![allow(clippy::redundant_closure, reason = "views share code only for closures that are written out in them")]
 
 mod findings;
-#[path = "../../../../worker/src/message/audit.rs"]
+#[path = "../../../worker/src/message/audit.rs"]
 mod message;
 mod rehearsal;
-#[path = "../../../../content/audit.rs"]
+#[path = "../../../content/audit.rs"]
 pub mod words;
 
 use std::sync::Arc;
@@ -18,12 +20,12 @@ use wasm_bindgen::JsValue;
 
 use self::findings::Findings;
 use self::message::{AuditReply, AuditRequest, AuditResult};
-use crate::attack_replay::AttackReplay;
 use web_platform::dropped::{self, Picked};
 use web_platform::events::use_window_event;
 use web_platform::focus::focus_soon;
 use web_platform::work::in_memory;
 use web_platform::worker::{LazyWorker, Trade, part};
+use web_widgets::attack_replay::AttackReplay;
 
 /// A longer paste is attached like a file, because laying it out in the text area would block the page.
 const MAX_TYPED_LENGTH: u32 = 100_000;

@@ -6,9 +6,9 @@ use kafka_lab_sim::command::Script;
 use leptos::prelude::*;
 
 use super::words;
-use crate::script_notes;
 use web_platform::links::{Frame, href};
 use web_platform::route::{Query, Route};
+use web_widgets::script_notes;
 
 pub(super) fn route(Rehearsal { script, notes, .. }: &Rehearsal) -> Route {
     let time_ms = Script::parse(script).script.duration_ms();
