@@ -13,6 +13,8 @@ use web_platform::pages;
 use web_platform::route::Route;
 use web_platform::words;
 
+pub use web_platform::late::OWN_SCRIPT_CHUNKS;
+
 /// A page of the built site.
 #[derive(Debug, Clone)]
 pub struct Page {
@@ -59,7 +61,10 @@ fn first_chunks(route: &Route) -> Vec<&'static str> {
         Route::Scene { scene, .. } if *scene != SceneId::CANVAS => {
             let mut chunks = vec!["lesson"];
             if scene.is_optional() {
-                chunks.extend(["close_up", "features"]);
+                chunks.push("close_up");
+            }
+            if scene.may_use_features() {
+                chunks.push("features");
             }
             if !scene.has_opener() {
                 chunks.extend(STEPS);

@@ -32,20 +32,21 @@ fn toys() -> impl Iterator<Item = (String, Arc<Toy>)> {
     })
 }
 
-/// Their pages start before the features' handlers have arrived (`SceneId::may_use_features`).
+/// It would crash on the hosted site, where their handlers arrive later.
 #[test]
-fn the_courses_stories_and_toys_use_no_optional_feature() {
+fn a_scene_that_loads_without_the_features_uses_none() {
     let is_checked = |slug: &str| SceneId::from_slug(slug).is_some_and(|scene| !scene.may_use_features());
     let play = |script: &str| Run::play(&Script::parse(script).script);
     let course: Vec<_> = scenes().into_iter().filter(|scene| is_checked(&scene.slug)).collect();
-    assert_eq!(course.len(), 13);
+    assert_eq!(course.len(), 11);
     for scene in course {
         let summary = scene.summary.and_then(|summary| summary.script);
         for script in summary.iter().chain([&scene.script]) {
             assert!(play(script).end().features().is_none(), "{}", scene.slug);
         }
     }
-    for (name, game) in games().filter(|(name, _)| is_checked(name)) {
+    for (name, toy) in toys().filter(|(name, _)| is_checked(name)) {
+        let game = Game::new(toy);
         for (index, control) in game.toy().controls.iter().enumerate() {
             for position in 0..control.values.len().max(1) {
                 let mut game = game.clone();

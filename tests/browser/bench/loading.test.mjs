@@ -17,7 +17,7 @@ import { PAGES, launch, startSite } from "../harness.mjs";
 import { load } from "./load.mjs";
 
 const FIRST_PICTURE_MS = 1000;
-const INTERACTIVE_MS = 2500;
+const INTERACTIVE_MS = 1600;
 const ROUNDS = 3;
 // The first picture of the empty page on two cores with nothing else to do: the way there and back, and to draw it.
 const EMPTY_MS = 300;

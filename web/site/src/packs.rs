@@ -5,14 +5,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use kafka_lab_web::prerender::OWN_SCRIPT_CHUNKS;
+
 /// A chunk may download this much code that it doesn't need in order to save one request.
 const REQUEST_COST_BYTES: usize = 16_000;
 /// A chunk with more packs than this has them merged at any cost, so that a page stays within 35 requests.
 const MAX_PACKS_PER_CHUNK: usize = 16;
 /// Chunks that count towards the load budget, and how many times more their unneeded bytes weigh.
-const FIRST_SCREEN: ([&str; 3], usize) = (["front", "lesson", "ideas"], 2_000);
-/// The first chunk is only ever loaded after the second, so it may share the second's packs at no cost.
-const LOADED_AFTER: (&str, &str) = ("ideas", "lesson");
+const FIRST_SCREEN: ([&str; 5], usize) = (["front", "lesson", "close_up", "incidents", "features"], 200);
+/// The first chunks are only ever loaded after the last one.
+const LOADED_AFTER: ([&str; 2], &str) = (["ideas", "outcomes"], "lesson");
+/// Every chunk but those in [`OWN_SCRIPT_CHUNKS`] is loaded together with these.
+const HANDLERS: [&str; 2] = ["features", "external"];
 /// The chunks that every lesson loads never get code that they don't need from the last one.
 const KEPT_APART: ([&str; 4], &str) = (["lesson", "ideas", "steps", "panels"], "embed");
 
@@ -47,13 +51,26 @@ pub(crate) fn chunk_set(chunks: &[String], matches: impl Fn(&str) -> bool) -> u1
     chunks.iter().enumerate().filter(|(_, name)| matches(name)).map(|(index, _)| 1 << index).sum()
 }
 
+/// A chunk that never loads without another one may share that one's packs at no cost.
+fn share_freely(packs: &mut [Pack], chunks: &[String]) {
+    let lesson = chunk_set(chunks, |name| name == LOADED_AFTER.1);
+    let after_lesson = chunk_set(chunks, |name| LOADED_AFTER.0.contains(&name));
+    let handlers = chunk_set(chunks, |name| HANDLERS.contains(&name));
+    let with_handlers = chunk_set(chunks, |name| !OWN_SCRIPT_CHUNKS.contains(&name));
+    for pack in packs {
+        if pack.chunks & lesson != 0 {
+            pack.chunks |= after_lesson;
+        }
+        if pack.chunks & handlers != 0 {
+            pack.chunks |= with_handlers;
+        }
+    }
+}
+
 /// Merges the cheapest pair of packs until no merge is worthwhile.
 pub(crate) fn merge(mut pending: Vec<Pack>, chunks: &[String]) -> Vec<Pack> {
     let first_screen = chunk_set(chunks, |name| FIRST_SCREEN.0.contains(&name));
-    let [later, earlier] = [LOADED_AFTER.0, LOADED_AFTER.1].map(|chunk| chunk_set(chunks, |name| name == chunk));
-    for pack in pending.iter_mut().filter(|pack| pack.chunks & earlier != 0) {
-        pack.chunks |= later;
-    }
+    share_freely(&mut pending, chunks);
     let lessons = chunk_set(chunks, |name| KEPT_APART.0.contains(&name));
     let embed = chunk_set(chunks, |name| name == KEPT_APART.1);
     let would_leak = |from: &Pack, to: &Pack| from.chunks & (embed | lessons) == embed && to.chunks & lessons != 0;
@@ -125,6 +142,12 @@ mod tests {
     fn a_chunk_that_loads_after_a_lesson_does_not_divide_its_packs() {
         let packs = merged(&[("lesson", 500), ("ideas lesson", 300), ("ideas", 200)]);
         assert_eq!(packs, ["ideas 200", "ideas lesson 800"]);
+    }
+
+    #[test]
+    fn a_lesson_gets_none_of_the_handlers_that_other_chunks_share() {
+        let packs = merged(&[("external", 500), ("external shell", 300), ("lesson shell", 200)]);
+        assert_eq!(packs, ["external shell 800", "lesson shell 200"]);
     }
 
     #[test]

@@ -80,10 +80,10 @@ impl SceneId {
         self > SceneId::CANVAS && !self.is_authored()
     }
 
-    /// The course's own stories and toys do without the engine's optional features.
+    /// Most of the course does without the engine's optional features. Two toys need its further client settings.
     #[must_use]
     pub fn may_use_features(self) -> bool {
-        self > SceneId::CANVAS
+        self > SceneId::CANVAS || ["03", "07"].contains(&self.entry().slug)
     }
 
     /// Whether it starts with an experiment, as the course's scenes and the optional lessons do.

@@ -73,10 +73,25 @@ impl From<wasm_split_helpers::SplitLoaderError> for NotLoaded {
     }
 }
 
-/// These only play the lab's own scripts, and load the [features](install_features) themselves if they need them.
-/// Any other chunk may be given any script, so it waits for all of the engine's handlers.
-#[cfg(feature = "split")]
-const OWN_SCRIPT_CHUNKS: [&str; 7] = ["front", "lesson", "ideas", "outcomes", "close_up", "incidents", "features"];
+/// These play no script, or only the lab's own, for which they load the [features](install_features) if need be. Any
+/// other chunk may be given any script, so it waits for all of the engine's handlers.
+pub const OWN_SCRIPT_CHUNKS: &[&str] = &[
+    "answers",
+    "close_up",
+    "conformance",
+    "course",
+    "features",
+    "front",
+    "ideas",
+    "incidents",
+    "lesson",
+    "menus",
+    "outcomes",
+    "progress_file",
+    "search",
+    "segments",
+    "sizing",
+];
 
 chunk! { features:
 /// The engine's handlers for share groups, tiered storage and the other optional features.
