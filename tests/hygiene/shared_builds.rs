@@ -28,6 +28,8 @@ const TRUNK: &str = "--edges=no-dev --target=wasm32-unknown-unknown --features=k
 #[test]
 fn the_program_and_the_page_renderer_reuse_the_tests_build() {
     assert_reuses("--workspace --edges=no-dev", "--workspace");
+    // A macro's copy of a crate can have the very features that a program's copy must not have.
+    assert_reuses("--workspace --edges=normal,no-proc-macro", "--workspace --edges=normal,dev,no-proc-macro");
 }
 
 /// A feature that is missing here belongs in tools/workspace-hack.
