@@ -4,7 +4,7 @@ import { run } from "./command.mjs";
 /** Cargo only draws the bar for a terminal, unless it is told to. */
 const SHOW_BAR = ["--config", 'term.progress.when="always"', "--config", "term.progress.width=100"];
 const ERASE_LINE = "\x1b[K";
-const ROUTINE = /^ *(Building \[.*\r|Compiling .*\n|Finished .*\n)/gm;
+const ROUTINE = /^ *(Building \[.*\r|Compiling .*\n|Finished .*\n|Blocking .* package cache\n)/gm;
 
 /**
  * Separates the latest progress in Cargo's standard error from what is worth reading.
@@ -23,9 +23,13 @@ export function readOutput(text) {
  * @param {(progress: string) => void} report
  */
 export async function cargoBuild(root, args, report) {
-  /** @param {string} text */
+  let unread = "";
+  /** @param {string} text A line may arrive in pieces. */
   function onStderr(text) {
-    const { progress, rest } = readOutput(text);
+    unread += text;
+    const end = Math.max(unread.lastIndexOf("\r"), unread.lastIndexOf("\n")) + 1;
+    const { progress, rest } = readOutput(unread.slice(0, end));
+    unread = unread.slice(end);
     if (progress) report(progress);
     process.stderr.write(rest);
   }
