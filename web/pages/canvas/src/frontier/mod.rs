@@ -59,7 +59,9 @@ impl Board {
     fn promising_target(self) -> Option<Target> {
         let attacking = self.attacking;
         let is_long = attacking.is_running.get() && attacking.states.get() >= LONG_ATTACK_STATES;
-        if is_long && !self.has_broken_promise() && !self.is_pasted() {
+        // On two cores, the search would only delay the verdicts.
+        let has_spare_core = || window().navigator().hardware_concurrency() > 2.0;
+        if is_long && !self.has_broken_promise() && !self.is_pasted() && has_spare_core() {
             return attacking.target.get();
         }
         self.solved_target()
