@@ -69,7 +69,7 @@ test("a chunk may fail: the page says so and still plays, and a second attempt m
 for (const [folder, name, result] of [
   ["", "Crash a broker", (page) => page.getByRole("button", { name: /^Bring broker . back/ })],
   ["04/", "Start", (page) => page.locator(".toy-pause", { hasText: "Pause" })],
-  ["04/", "Search the lab", (page) => page.locator("dialog[open] input")],
+  ["glossary/", "Search the lab", (page) => page.locator("dialog[open] input")],
 ]) {
   test(`on /${folder}, a press on “${name}” before the app runs is shown at once, and answered later`, async () => {
     const [page, wasm] = [await lab.open("about:blank", { waitForApp: false, width: 390 }), Promise.withResolvers()];

@@ -13,12 +13,14 @@ const REQUEST_COST_BYTES: usize = 16_000;
 const MAX_PACKS_PER_CHUNK: usize = 16;
 /// Chunks that count towards the load budget, and how many times more their unneeded bytes weigh.
 const FIRST_SCREEN: ([&str; 5], usize) = (["front", "lesson", "close_up", "incidents", "features"], 200);
+/// The most that any other chunk's do.
+const WEIGHT_MAX: usize = 20;
 /// The first chunks are only ever loaded after the last one.
 const LOADED_AFTER: ([&str; 2], &str) = (["ideas", "outcomes"], "lesson");
 /// Every chunk but those in [`OWN_SCRIPT_CHUNKS`] is loaded together with these.
 const HANDLERS: [&str; 2] = ["features", "external"];
-/// The chunks that every lesson loads never get code that they don't need from the last one.
-const KEPT_APART: ([&str; 4], &str) = (["lesson", "ideas", "steps", "panels"], "embed");
+/// The chunks that every lesson loads never get code that they don't need from the last ones.
+const KEPT_APART: ([&str; 4], [&str; 2]) = (["lesson", "ideas", "steps", "panels"], ["embed", "share"]);
 
 #[derive(Debug)]
 pub(crate) struct Pack {
@@ -34,15 +36,19 @@ impl Pack {
     }
 
     /// The weighted bytes that `other`'s chunks would download needlessly if it included this pack.
-    fn waste_for(&self, other: &Pack, first_screen: u128) -> usize {
-        let count = |mask: u128| (other.chunks & !self.chunks & mask).count_ones() as usize;
-        (count(first_screen) * FIRST_SCREEN.1 + count(!first_screen)) * self.size_bytes
+    fn waste_for(&self, other: &Pack, weights: &[usize]) -> usize {
+        let (mut chunks, mut weight) = (other.chunks & !self.chunks, 0);
+        while chunks != 0 {
+            weight += weights[chunks.trailing_zeros() as usize];
+            chunks &= chunks - 1;
+        }
+        weight * self.size_bytes
     }
 
     /// The waste per saved request, if merging the two saves any.
-    fn merge_cost(&self, other: &Pack, first_screen: u128) -> Option<usize> {
+    fn merge_cost(&self, other: &Pack, weights: &[usize]) -> Option<usize> {
         let saved_requests = (self.chunks & other.chunks).count_ones() as usize;
-        (self.waste_for(other, first_screen) + other.waste_for(self, first_screen)).checked_div(saved_requests)
+        (self.waste_for(other, weights) + other.waste_for(self, weights)).checked_div(saved_requests)
     }
 }
 
@@ -67,13 +73,25 @@ fn share_freely(packs: &mut [Pack], chunks: &[String]) {
     }
 }
 
+/// How much each chunk's unneeded bytes count. The less a chunk needs, the more they delay it.
+fn weights(packs: &[Pack], chunks: &[String]) -> Vec<usize> {
+    let needed_bytes = |chunk| packs.iter().filter(|pack| pack.is_for(chunk)).map(|pack| pack.size_bytes).sum();
+    let needs: Vec<usize> = (0..chunks.len()).map(needed_bytes).collect();
+    let most = needs.iter().copied().max().unwrap_or(0);
+    let weight = |(name, needed): (&String, &usize)| {
+        if FIRST_SCREEN.0.contains(&name.as_str()) { FIRST_SCREEN.1 } else { (most / needed.max(&1)).min(WEIGHT_MAX) }
+    };
+    chunks.iter().zip(&needs).map(weight).collect()
+}
+
 /// Merges the cheapest pair of packs until no merge is worthwhile.
 pub(crate) fn merge(mut pending: Vec<Pack>, chunks: &[String]) -> Vec<Pack> {
-    let first_screen = chunk_set(chunks, |name| FIRST_SCREEN.0.contains(&name));
     share_freely(&mut pending, chunks);
+    let weights = weights(&pending, chunks);
     let lessons = chunk_set(chunks, |name| KEPT_APART.0.contains(&name));
-    let embed = chunk_set(chunks, |name| name == KEPT_APART.1);
-    let would_leak = |from: &Pack, to: &Pack| from.chunks & (embed | lessons) == embed && to.chunks & lessons != 0;
+    let apart = chunk_set(chunks, |name| KEPT_APART.1.contains(&name));
+    let would_leak =
+        |from: &Pack, to: &Pack| from.chunks & apart != 0 && from.chunks & lessons == 0 && to.chunks & lessons != 0;
     let mut packs: BTreeMap<usize, Pack> = BTreeMap::new();
     let mut candidates = BTreeSet::new();
     for id in 0.. {
@@ -81,8 +99,8 @@ pub(crate) fn merge(mut pending: Vec<Pack>, chunks: &[String]) -> Vec<Pack> {
             candidates.extend(
                 packs
                     .iter()
-                    .filter(|(_, other)| embed == 0 || !would_leak(&pack, other) && !would_leak(other, &pack))
-                    .filter_map(|(&other_id, other)| Some((pack.merge_cost(other, first_screen)?, other_id, id))),
+                    .filter(|(_, other)| !would_leak(&pack, other) && !would_leak(other, &pack))
+                    .filter_map(|(&other_id, other)| Some((pack.merge_cost(other, &weights)?, other_id, id))),
             );
             packs.insert(id, pack);
             continue;
@@ -134,14 +152,20 @@ mod tests {
 
     #[test]
     fn a_first_screen_tolerates_less_unneeded_code() {
-        assert_eq!(merged(&[("a b", 10), ("a", 10_000)]), ["a b 10010"]);
-        assert_eq!(merged(&[("a front", 10), ("a", 10_000)]), ["a 10000", "a front 10"]);
+        assert_eq!(merged(&[("a b", 10), ("a", 10_000), ("b", 90_000)]), ["a b 10010", "b 90000"]);
+        let packs = merged(&[("a front", 10), ("a", 10_000), ("front", 90_000)]);
+        assert_eq!(packs, ["a 10000", "a front 10", "front 90000"]);
     }
 
     #[test]
     fn a_chunk_that_loads_after_a_lesson_does_not_divide_its_packs() {
         let packs = merged(&[("lesson", 500), ("ideas lesson", 300), ("ideas", 200)]);
         assert_eq!(packs, ["ideas 200", "ideas lesson 800"]);
+    }
+
+    #[test]
+    fn a_small_chunk_tolerates_less_unneeded_code() {
+        assert_eq!(merged(&[("a search", 10), ("a", 10_000)]), ["a 10000", "a search 10"]);
     }
 
     #[test]
