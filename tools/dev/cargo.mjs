@@ -4,7 +4,7 @@ import { run } from "./command.mjs";
 /** Cargo only draws the bar for a terminal, unless it is told to. */
 const SHOW_BAR = ["--config", 'term.progress.when="always"', "--config", "term.progress.width=100"];
 const ERASE_LINE = "\x1b[K";
-const ROUTINE = /^ *(Building \[.*\r|Compiling .*\n|Finished .*\n|Blocking .* package cache\n)/gm;
+const ROUTINE = /^ *((Building )?\[[=> ]+\] .*\r|Compiling .*\n|Finished .*\n|Blocking .* package cache\n)/gm;
 
 /**
  * Separates the latest progress in Cargo's standard error from what is worth reading.
@@ -12,7 +12,7 @@ const ROUTINE = /^ *(Building \[.*\r|Compiling .*\n|Finished .*\n|Blocking .* pa
  * @returns {{ progress: string | undefined, rest: string }}
  */
 export function readOutput(text) {
-  const bar = [...text.matchAll(/Building \[.*?\] (\d+)\/(\d+)/g)].at(-1);
+  const bar = [...text.matchAll(/\[[=> ]+\] (\d+)\/(\d+)/g)].at(-1);
   const rest = text.replaceAll(ERASE_LINE, "").replace(ROUTINE, "");
   return { progress: bar && `${bar[1]} of ${bar[2]} crates`, rest };
 }

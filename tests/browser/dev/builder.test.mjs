@@ -68,7 +68,7 @@ test("the first time, a scene can run while the app is still being built, and th
 });
 
 test("Cargo's progress is reported, and its errors are kept", () => {
-  const output = "   Compiling a v1.0.0\n    Building [=>   ] 3/40: a, b    \r    Building [==>  ] 9/40: b\r" +
+  const output = "   Compiling a v1.0.0\n    Building [=>   ] 3/40: a, b    \r[==>  ] 9/40: b\r" +
     "\x1b[Kerror: mismatched types\n";
   assert.deepEqual(readOutput(output), { progress: "9 of 40 crates", rest: "error: mismatched types\n" });
   assert.deepEqual(readOutput("warning: unused\n"), { progress: undefined, rest: "warning: unused\n" });
