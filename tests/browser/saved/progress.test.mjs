@@ -82,7 +82,9 @@ async function assertByHand(page) {
   await button(page, "Check answer").waitFor();
   await visit(page, "#/09/payments");
   await tab(page, "Decision record");
-  await page.locator(".canvas-sheet").getByText("“100 ms linger” instead of “5 ms linger”").first().waitFor();
+  // A hidden tab names the choice too, once the neighbours have been found.
+  const choice = page.locator(".canvas-sheet").getByText("“100 ms linger” instead of “5 ms linger”");
+  await choice.filter({ visible: true }).first().waitFor();
   await page.locator(".canvas-sheet blockquote", { hasText: /Nobody waits for a ledger\.\s*Zoë agrees\./ }).waitFor();
 }
 
