@@ -20,7 +20,7 @@ const LOADED_AFTER: ([&str; 2], &str) = (["ideas", "outcomes"], "lesson");
 /// Every chunk but those in [`OWN_SCRIPT_CHUNKS`] is loaded together with these.
 const HANDLERS: [&str; 2] = ["features", "external"];
 /// The chunks that every lesson loads never get code that they don't need from the last ones.
-const KEPT_APART: ([&str; 4], [&str; 2]) = (["lesson", "ideas", "steps", "panels"], ["embed", "share"]);
+const KEPT_APART: ([&str; 4], [&str; 3]) = (["lesson", "ideas", "steps", "panels"], ["embed", "share", "lesson_tools"]);
 
 #[derive(Debug)]
 pub(crate) struct Pack {
