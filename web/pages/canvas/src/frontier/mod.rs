@@ -20,7 +20,7 @@ use super::attacking::Target;
 use super::board::Board;
 use web_platform::worker::{LazyWorker, Trade};
 
-/// A search that finds a fault usually needs fewer.
+/// An attack counts as long once one of its searches has seen this many.
 const LONG_ATTACK_STATES: usize = 5_000;
 
 #[derive(Clone, PartialEq)]
